@@ -19,6 +19,7 @@ mod differential;
 mod expressions;
 mod go;
 mod kubeconform;
+mod mirror;
 mod monitoring;
 mod new_component;
 mod oracle;
@@ -120,6 +121,7 @@ fn trials() -> Vec<Trial> {
         changes::trials(),
         provisioning::trials(),
         properties::trials(),
+        mirror::trials(),
         avro::trials(),
         boots::trials(),
         readback::trials(),

@@ -17,6 +17,7 @@ mod import;
 mod init;
 mod lint;
 mod manifests;
+mod mirrors;
 mod monitoring;
 mod pages;
 mod patches;

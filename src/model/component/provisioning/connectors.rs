@@ -82,6 +82,7 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
         if connector.is_absent() {
             continue;
         }
+        super::mirrors::check(context, &path, connector, findings);
         if !connector.config.contains_key("connector.class") {
             let fix = "add `connector.class` to its `config`: `GET /connector-plugins` of Connect lists the plugins";
             context.error(findings, "connector-class", &path, "the connector does not name its plugin", fix);

@@ -3,6 +3,7 @@
 
 mod acls;
 mod connectors;
+mod mirrors;
 mod schemas;
 mod servers;
 mod state;
