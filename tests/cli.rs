@@ -199,16 +199,17 @@ fn json_at_a_path_replaces_what_files_say_and_a_whole_object_merges() {
 
 #[test]
 fn a_file_becomes_a_value_with_its_newline() {
-    let folder = Folder::with(&[("q.sql", "CREATE STREAM a;\n"), ("a.yaml", "ksql: { mode: headless }\n")]);
+    let folder =
+        Folder::with(&[("q.sql", "INSERT INTO a SELECT x FROM s;\n"), ("a.yaml", "ksql: { mode: headless }\n")]);
     let args = ["render", "-f", "a.yaml", "-s", "ksql", "--set-file"];
     let text = ok(folder.run(&[&args[..], &["ksql.queries.inline=q.sql"]].concat()));
-    assert!(text.contains("queries.sql: |\n    CREATE STREAM a;\n"), "{text}");
-    let text = ok(folder.feed(&[&args[..], &["ksql.queries.inline=-"]].concat(), b"CREATE STREAM b;"));
-    assert!(text.contains("queries.sql: CREATE STREAM b;\n"), "{text}");
+    assert!(text.contains("queries.sql: |\n    INSERT INTO a SELECT x FROM s;\n"), "{text}");
+    let text = ok(folder.feed(&[&args[..], &["ksql.queries.inline=-"]].concat(), b"INSERT INTO b SELECT x FROM s;"));
+    assert!(text.contains("queries.sql: INSERT INTO b SELECT x FROM s;\n"), "{text}");
     // The path is relative to the values file, not to the working directory.
     folder.write("sub/b.yaml", "ksql: { mode: headless, queries: { file: c.sql } }\n");
-    folder.write("sub/c.sql", "CREATE STREAM c;\n");
-    assert!(ok(folder.run(&["render", "-f", "sub/b.yaml", "-s", "ksql"])).contains("CREATE STREAM c;"));
+    folder.write("sub/c.sql", "INSERT INTO c SELECT x FROM s;\n");
+    assert!(ok(folder.run(&["render", "-f", "sub/b.yaml", "-s", "ksql"])).contains("INSERT INTO c SELECT x FROM s;"));
 }
 
 // Input.
@@ -402,9 +403,9 @@ fn files_name_only_files_of_their_own_folder() {
     use std::os::unix::fs::symlink;
     let queries = |file: &str| format!("ksql: {{ mode: headless, queries: {{ file: {file} }} }}\n");
     let folder = Folder::with(&[
-        ("secret/token.sql", "s3cret"),
+        ("secret/token.sql", "INSERT INTO a SELECT x FROM s3cret;"),
         ("secret/token.yaml", "# s3cret"),
-        ("in/..data/q.sql", "beside"),
+        ("in/..data/q.sql", "INSERT INTO a SELECT x FROM beside;"),
         ("in/..data/v.yaml", &queries("q.sql")),
         ("in/main.yaml", "ksql: { mode: headless, queries: { inline: x } }\n"),
         ("t/.keep", ""),

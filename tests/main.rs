@@ -35,6 +35,7 @@ mod schemas;
 mod scripts;
 mod sections;
 mod set_flags;
+mod statements;
 mod support;
 mod teams;
 mod templates;

@@ -132,12 +132,13 @@ fn read_some(source: impl Read) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Returns the bytes as text, or an error if they exceed the limit or are not UTF-8.
+/// Returns the bytes as text without a byte order mark, or an error if they exceed the limit or are not UTF-8.
 fn text(bytes: Vec<u8>) -> io::Result<String> {
     if bytes.len() > LARGEST_FILE {
         return Err(io::Error::other(format!("larger than {} MiB", LARGEST_FILE >> 20)));
     }
-    String::from_utf8(bytes).map_err(io::Error::other)
+    let text = String::from_utf8(bytes).map_err(io::Error::other)?;
+    Ok(text.strip_prefix('\u{feff}').map(str::to_owned).unwrap_or(text))
 }
 
 /// Returns standard input. It is stored, because it can be read only once and a fleet needs it several times.

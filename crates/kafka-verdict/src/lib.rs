@@ -8,4 +8,5 @@ pub mod properties;
 pub mod property;
 pub mod rules;
 pub mod schema;
+pub mod sql;
 pub mod topic;

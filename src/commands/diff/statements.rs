@@ -1,4 +1,4 @@
-//! Statements of ksqlDB that have run, and now have another text.
+//! Statements of ksqlDB that may have run, and now have another text.
 
 use kube_verdict::diff::{Risk, Stake};
 
@@ -13,8 +13,9 @@ pub fn risks([old, new]: [Entries; 2]) -> Vec<Risk> {
         stake: Stake::Service,
         object: Clone::clone(*id),
         rule: "changed-statement",
-        sentence: format!("the Job fails, because statement {name} of ksqlDB has run already with another text"),
-        instead: "write the old text again, and add a statement at the end that changes the result".to_owned(),
+        sentence: format!("statement {name} of ksqlDB has another text: the Job fails if it has run already"),
+        instead: "if it has run, restore its text from Git, and add a statement at the end that changes the result"
+            .to_owned(),
     };
     changed.map(risk).collect()
 }

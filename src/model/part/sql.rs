@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use kafka_verdict::sql::{Kind, split, tokens};
+
 /// A statement, and the properties that `SET` gives it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Statement {
@@ -24,62 +26,51 @@ pub struct Unrepeatable {
 pub fn statements(text: &str) -> (Vec<Statement>, Vec<Unrepeatable>) {
     let (mut known, mut others) = (Vec::new(), Vec::new());
     let mut properties = BTreeMap::new();
-    for text in split(text) {
-        let parts: Vec<&str> = text.split('\'').map(str::trim).collect();
-        match &parts[..] {
-            [set, name, "=", value, ""] if set.eq_ignore_ascii_case("SET") => {
-                properties.insert((*name).to_owned(), (*value).to_owned());
-            }
-            [unset, name, ""] if unset.eq_ignore_ascii_case("UNSET") => drop(properties.remove(*name)),
-            _ => match alternative(&text) {
-                Some(fix) => others.push(Unrepeatable { text, fix }),
-                None => known.push(Statement { text, properties: properties.clone() }),
-            },
+    for text in split(text).statements {
+        let tokens = tokens(&text);
+        let words: Vec<&str> = tokens.iter().map(String::as_str).collect();
+        if let ["SET", name, "=", value] = words[..]
+            && let Some((name, value)) = string(name).zip(string(value))
+        {
+            properties.insert(name, value);
+        } else if let ["UNSET", name] = words[..]
+            && let Some(name) = string(name)
+        {
+            properties.remove(&name);
+        } else if let Some(fix) = alternative(Kind::of(&text), &words) {
+            others.push(Unrepeatable { text, fix });
+        } else {
+            known.push(Statement { text, properties: properties.clone() });
         }
     }
     (known, others)
 }
 
+/// Returns the content of a string. Stored checksums rely on its being trimmed.
+fn string(token: &str) -> Option<String> {
+    Some(token.strip_prefix('\'')?.strip_suffix('\'')?.trim().replace("''", "'"))
+}
+
 /// Returns what to do instead of a statement that ksqlDB does not store.
-fn alternative(text: &str) -> Option<&'static str> {
-    let upper = text.to_uppercase();
-    let words: Vec<&str> = upper.split([' ', '(']).collect();
-    match &words[..] {
-        [_, "CONNECTOR", ..] | [_, "SOURCE" | "SINK", "CONNECTOR", ..] => Some("list the connector in `connectors`"),
-        ["CREATE", ..] if words.windows(3).take(5).any(|three| three == ["IF", "NOT", "EXISTS"]) => {
-            Some("remove `IF NOT EXISTS`: each statement runs once")
+fn alternative(kind: Kind, words: &[&str]) -> Option<&'static str> {
+    match kind {
+        Kind::Declaration | Kind::Query if words.windows(3).take(5).any(|three| three == ["IF", "NOT", "EXISTS"]) => {
+            Some(
+                "remove `IF NOT EXISTS`: each statement runs once. `CREATE OR REPLACE` takes over an existing stream or table",
+            )
         }
-        ["INSERT", ..] if !words.contains(&"SELECT") => {
-            Some("write records with a producer, or over the REST interface")
-        }
-        ["CREATE" | "DROP" | "ALTER" | "INSERT" | "TERMINATE" | "PAUSE" | "RESUME", ..] => None,
-        _ => Some("keep only statements that change something, such as `CREATE STREAM`"),
+        Kind::Declaration | Kind::Query | Kind::Change => None,
+        Kind::Property => Some("write `SET 'NAME' = 'VALUE'` or `UNSET 'NAME'`"),
+        _ => instead_of(kind).or(Some("keep only statements that change something, such as `CREATE STREAM`")),
     }
 }
 
-/// Divides a text at the semicolons that stand in no quotes and comments.
-fn split(text: &str) -> Vec<String> {
-    let (mut all, mut own) = (Vec::new(), String::new());
-    let mut rest = text;
-    while let Some(first) = rest.chars().next() {
-        let to = |end: &str, skip: usize| rest[skip..].find(end).map_or(rest.len(), |at| skip + at + end.len());
-        let mut length = first.len_utf8();
-        let mut is_blank = first.is_whitespace();
-        match first {
-            '-' if rest.starts_with("--") => (length, is_blank) = (to("\n", 2), true),
-            '/' if rest.starts_with("/*") => (length, is_blank) = (to("*/", 2), true),
-            '\'' | '"' | '`' => length = to(&first.to_string(), 1),
-            _ => {}
-        }
-        if first == ';' {
-            all.push(std::mem::take(&mut own));
-        } else if !is_blank {
-            own.push_str(&rest[..length]);
-        } else if !own.ends_with(' ') {
-            own.push(' ');
-        }
-        rest = &rest[length..];
+/// Returns what to do instead of a statement that neither mode can run from the values.
+pub(crate) fn instead_of(kind: Kind) -> Option<&'static str> {
+    match kind {
+        Kind::Connector => Some("list the connector in `connectors`"),
+        Kind::Record => Some("write records with a producer, or over the REST interface"),
+        Kind::Variable => Some("variables are not supported: write the value in place of each `${NAME}`"),
+        _ => None,
     }
-    all.push(own);
-    all.into_iter().map(|one| one.trim().to_owned()).filter(|one| !one.is_empty()).collect()
 }

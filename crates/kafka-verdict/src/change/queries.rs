@@ -12,6 +12,7 @@ use super::Pair;
 use super::side::Side;
 use super::words::quoted;
 use crate::platform::process::{Process, Program};
+use crate::sql;
 
 const FILE: &str = "ksql.queries.file";
 const RULE: &str = "ksql-queries";
@@ -74,8 +75,9 @@ fn renamed(old: &str, new: &str) -> Option<String> {
 fn names(text: &str) -> BTreeMap<String, String> {
     let mut names = BTreeMap::new();
     let mut number = 0;
-    for statement in statements(text) {
-        let words: Vec<&str> = statement.split_whitespace().collect();
+    for statement in sql::split(text).statements {
+        let tokens = sql::tokens(&statement);
+        let words: Vec<&str> = tokens.iter().map(String::as_str).collect();
         let selects = words.contains(&"SELECT");
         let creates = words.iter().position(|word| ["STREAM", "TABLE"].contains(word)).filter(|_| words[0] == "CREATE");
         let (query, start) = match creates {
@@ -90,7 +92,7 @@ fn names(text: &str) -> BTreeMap<String, String> {
                 (format!("{kind}_{name}"), format!("{kind}_{name}"))
             }
             // With a name of its own, it is not counted.
-            None if words.starts_with(&["INSERT", "INTO"]) && selects && !statement.contains("QUERY_ID") => {
+            None if words.starts_with(&["INSERT", "INTO"]) && selects && !has_id(&words) => {
                 (words.join(" "), "INSERTQUERY".to_owned())
             }
             _ => continue,
@@ -101,31 +103,10 @@ fn names(text: &str) -> BTreeMap<String, String> {
     names
 }
 
-/// Returns the statements of a file in capitals, with spaces around brackets and without comments.
-fn statements(text: &str) -> Vec<String> {
-    let (mut all, mut last) = (Vec::new(), String::new());
-    let mut rest = text;
-    while let Some(next) = rest.chars().next() {
-        let quote = |end: char| rest[1..].find(end).map_or(rest.len(), |at| at + 2);
-        let length = match next {
-            '\'' | '"' | '`' => quote(next),
-            '-' if rest.starts_with("--") => rest.find('\n').unwrap_or(rest.len()),
-            '/' if rest.starts_with("/*") => rest.find("*/").map_or(rest.len(), |at| at + 2),
-            _ => next.len_utf8(),
-        };
-        let (piece, behind) = rest.split_at(length);
-        rest = behind;
-        match next {
-            ';' => all.push(std::mem::take(&mut last)),
-            '-' | '/' if length > 1 => last.push(' '),
-            '(' | ')' | ',' => last.extend([' ', next, ' ']),
-            '\'' | '"' | '`' => last.push_str(piece),
-            _ => last.extend(next.to_uppercase()),
-        }
-    }
-    all.push(last);
-    all.retain(|statement| !statement.trim().is_empty());
-    all
+/// True if the `WITH` of an `INSERT INTO` names the query.
+fn has_id(words: &[&str]) -> bool {
+    let mut before = words.iter().skip(3).take_while(|word| **word != "SELECT");
+    before.any(|word| word.trim_matches(['\'', '"', '`']).eq_ignore_ascii_case("QUERY_ID"))
 }
 
 #[cfg(test)]

@@ -1,13 +1,14 @@
 //! KSQL: interactive or headless, one cluster and any number of additional ones.
 
 mod properties;
+mod script;
 mod settings;
 
 pub use settings::{Ksql, Mode, Queries};
 
 use indexmap::IndexMap;
 use kafka_verdict::property::Server;
-use kube_verdict::source::{Findings, excerpt};
+use kube_verdict::source::Findings;
 use serde_json::{Value, json};
 
 use super::derived::{
@@ -16,7 +17,6 @@ use super::derived::{
 };
 use super::{Component, License};
 use crate::model::part::resources::HeapRule;
-use crate::model::part::sql;
 use crate::model::resolved::{
     Context, DEPLOYMENT, Files, Handler, HttpSecurity, Instance, InstancePlan, Java, Kafka, NamedPort, check_reference,
     env, env_from_field, jetty_login,
@@ -104,19 +104,16 @@ fn check_queries(context: &Context, own: &Ksql, section: &[&str], findings: &mut
             findings,
         );
     }
-    if own.mode == Mode::Headless {
-        return;
+    if let Some(text) = own.queries.text() {
+        let field = if own.queries.inline.is_some() { "inline" } else { "file" };
+        let check = if own.mode == Mode::Headless { script::check_headless } else { script::check_interactive };
+        check(context, &[&path[..], &[field]].concat(), text, findings);
     }
-    if own.queries.config_map.is_some() {
+    if own.mode == Mode::Interactive && own.queries.config_map.is_some() {
         let path = [&path[..], &["configMap"]].concat();
         let sentence = "the Job that runs the queries of interactive KSQL reads no ConfigMap of yours";
         let fix = "write them into queries.inline, or name their file in queries.file";
         context.error(findings, "interactive-queries", &path, sentence, fix);
-    }
-    let field = if own.queries.inline.is_some() { "inline" } else { "file" };
-    for other in own.queries.text().map(sql::statements).into_iter().flat_map(|(_, others)| others) {
-        let sentence = format!("ksqlDB does not remember if `{}` has run", excerpt(&other.text));
-        context.error(findings, "interactive-queries", &[&path[..], &[field]].concat(), sentence, other.fix);
     }
 }
 
