@@ -18,7 +18,7 @@ pub enum Import {
     Users(Printed),
     /// Convert the connectors of a running cluster: the answer to Connect's `GET /connectors?expand=info&expand=status`.
     Connectors(Printed),
-    /// Convert the schemas of a running registry: the answer to `GET /schemas?latestOnly=true`. Each schema becomes a file.
+    /// Convert the schemas of a running registry: all pages of `GET /schemas?latestOnly=true&subjectPrefix=:*:`. Each schema becomes a file.
     Schemas(Schemas),
 }
 

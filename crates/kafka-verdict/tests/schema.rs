@@ -35,6 +35,11 @@ const MISTAKES: &[(Format, &str, &str, &str)] = &[
     (Format::Avro, r#"{ "type": "int", }"#, "}", "no JSON"),
     (Format::Avro, "12", "12", "no type"),
     (Format::Json, r#"{ "type": "object", "é": }"#, "}", "no JSON"),
+    (Format::Json, r#"{ "items": { "type": "strng" } }"#, r#""strng""#, "string"),
+    (Format::Json, r#"{ "required": "a" }"#, r#""a""#, "JSON array"),
+    (Format::Json, r##"{ "$ref": "#/definitions/no" }"##, "\"#", "there is no schema"),
+    (Format::Protobuf, "message A { /* é */ message B { optional strng a = 1; } }", "strng", "write `string`"),
+    (Format::Protobuf, "import \"m.proto\"; message A { optional Money a = 1; }", "Money", "`references`"),
     (Format::Protobuf, "syntax = \"proto3\"; message A { string a 1; }", "1;", "no Protobuf"),
     (Format::Protobuf, "syntax = \"proto9\";", "\"proto9\"", "proto3"),
 ];
@@ -66,7 +71,10 @@ fn good_schemas_are_silent() {
             &[r#"{ "type": "fixed", "name": "a.Money", "size": 8 }"#, r#"{ "type": "array", "items": "a.Money" }"#],
         ),
         (Format::Json, &[r#"{ "type": "object" }"#]),
-        (Format::Protobuf, &["syntax = \"proto3\";\nimport \"money.proto\";\nmessage A { Money a = 1; }"]),
+        (
+            Format::Protobuf,
+            &["message Money {}", "syntax = \"proto3\";\nimport \"money.proto\";\nmessage A { Money a = 1; }"],
+        ),
     ];
     for (format, texts) in good {
         let findings = found(*format, texts, true);

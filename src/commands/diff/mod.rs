@@ -42,7 +42,9 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
     let mut risks = kafka_verdict::change::risks(before(), after(), teams::topics(&states));
     risks.extend(teams::risks(&states));
     risks.extend(permissions::risks(before(), entries("users")));
-    risks.extend(schemas::risks(entries("schemas")));
+    let (refused, unchecked) = schemas::judge(after(), entries("schemas"));
+    risks.extend(refused);
+    output.warn(unchecked);
     risks.extend(statements::risks(entries("statements")));
     diff.risks = risks;
     output.text = args.output.report(&diff).into_bytes();

@@ -1,11 +1,17 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kafka_verdict::schema::in_context;
 use kube_verdict::source::{Findings, Source};
 use serde_json::Value;
 
 use super::{Section, list, map, nothing, scalar, section, values};
 use crate::values::Tree;
+
+/// The most entries in one reply of the registry, whatever `limit` says.
+const PAGE: usize = 1000;
+/// Without the prefix, the registry leaves out all subjects in contexts.
+const REQUEST: &str = "http://HOST:8081/schemas?latestOnly=true&subjectPrefix=:*:";
 
 /// Converts what Schema Registry returns for `GET /schemas?latestOnly=true`, or for single versions. Each subject gets a file in
 /// `folder`.
@@ -23,7 +29,7 @@ pub fn schemas(sources: &[Arc<Source>], folder: &str) -> Result<Section, Finding
         }
     }
     if newest.is_empty() {
-        return Err(nothing(sources, "schema", "curl 'http://HOST:8081/schemas?latestOnly=true'"));
+        return Err(nothing(sources, "schema", &format!("curl '{REQUEST}'")));
     }
     let (mut entries, mut files) = (BTreeMap::new(), BTreeMap::new());
     for (subject, value) in &newest {
@@ -41,18 +47,31 @@ pub fn schemas(sources: &[Arc<Source>], folder: &str) -> Result<Section, Finding
             names.map(|name| format!("{folder}/{name}")).find(|path| !files.contains_key(path)).unwrap_or_default();
         let mut fields = vec![("file", scalar(path.as_str()))];
         let references = value["references"].as_array().filter(|all| !all.is_empty());
-        fields.extend(references.map(|all| ("references", list(all.iter().map(|one| reference(one, &newest))))));
+        fields
+            .extend(references.map(|all| ("references", list(all.iter().map(|one| reference(subject, one, &newest))))));
         files.insert(path, text(&value["schema"], ending));
         entries.insert((*subject).to_owned(), map(fields));
     }
-    Ok(Section { files, ..section("schemas", entries) })
+    let note = ends_with_full_page(sources).then(|| {
+        format!(
+            "subjects may be missing: the last reply has {PAGE} entries, the most that the registry returns at once. Append \
+             the output of `curl '{REQUEST}&offset={}'`, and import again",
+            found.len()
+        )
+    });
+    Ok(Section { files, notes: note.into_iter().collect(), ..section("schemas", entries) })
+}
+
+fn ends_with_full_page(sources: &[Arc<Source>]) -> bool {
+    let replies = sources.iter().flat_map(|source| serde_json::Deserializer::from_str(&source.text).into_iter());
+    matches!(replies.map_while(Result::ok).last(), Some(Value::Array(last)) if last.len() == PAGE)
 }
 
 /// Returns a reference. It has a version only if that is not the newest one.
-fn reference(one: &Value, newest: &BTreeMap<&str, &Value>) -> Tree {
+fn reference(parent: &str, one: &Value, newest: &BTreeMap<&str, &Value>) -> Tree {
     let text = |name: &str| one[name].as_str().unwrap_or_default();
     let mut fields = vec![("name", scalar(text("name"))), ("subject", scalar(text("subject")))];
-    if newest.get(text("subject")).is_none_or(|known| known["version"] != one["version"]) {
+    if newest.get(in_context(parent, text("subject")).as_str()).is_none_or(|known| known["version"] != one["version"]) {
         fields.push(("version", scalar(one["version"].to_string())));
     }
     map(fields)
@@ -61,7 +80,33 @@ fn reference(one: &Value, newest: &BTreeMap<&str, &Value>) -> Tree {
 /// Returns the text of a schema. The registry returns JSON on one line, which nobody can review.
 fn text(schema: &Value, ending: &str) -> String {
     let text = schema.as_str().unwrap_or_default();
-    let parsed = serde_json::from_str::<Value>(text).ok().filter(|_| ending != "proto");
-    let pretty = parsed.and_then(|value| serde_json::to_string_pretty(&value).ok());
-    format!("{}\n", pretty.as_deref().unwrap_or(text).trim_end())
+    let is_json = ending != "proto" && serde_json::from_str::<Value>(text).is_ok();
+    if is_json { indented(text) + "\n" } else { format!("{}\n", text.trim_end()) }
+}
+
+/// Changes only the whitespace of valid JSON. `serde_json` would write `100.50` as `100.5`, which is another schema to the
+/// registry.
+fn indented(json: &str) -> String {
+    let (mut out, mut depth) = (String::new(), 0);
+    let (mut in_string, mut is_escaped) = (false, false);
+    for next in json.chars() {
+        if in_string {
+            in_string = is_escaped || next != '"';
+            is_escaped = !is_escaped && next == '\\';
+        } else if next.is_whitespace() {
+            continue;
+        } else {
+            let (opened, closes) = (out.ends_with(['{', '[']), matches!(next, '}' | ']'));
+            depth = depth + usize::from(opened) - usize::from(closes);
+            if opened != closes || out.ends_with(',') {
+                out.push('\n');
+                out.push_str(&"  ".repeat(depth));
+            } else if out.ends_with(':') {
+                out.push(' ');
+            }
+            in_string = next == '"';
+        }
+        out.push(next);
+    }
+    out
 }

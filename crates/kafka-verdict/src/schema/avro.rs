@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use kube_verdict::source::{Finding, Findings, Source, excerpt, nearest};
 use kube_verdict::yaml::{Node, Span, parse};
+use serde_json::Value;
 
+use super::avro_defaults::Defaults;
 use super::{RULE, json};
 
 /// The types without a name and without parts.
@@ -60,12 +62,14 @@ pub struct Field {
 pub struct Schema {
     pub types: Vec<Type>,
     pub root: Index,
+    /// The mistakes that only a registry with `schema.validate.new.schemas` refuses.
+    pub strict: Findings,
 }
 
 /// Reads a schema, and before it those to which it refers. `is_complete` is false if there are more of them. Returns the
 /// mistakes of the last one.
 pub fn read(sources: &[&Arc<Source>], is_complete: bool) -> (Schema, Findings) {
-    let mut reader = Reader { types: Vec::new(), names: HashMap::new(), open: Vec::new(), wrong: Vec::new() };
+    let mut reader = Reader::default();
     let (mut root, mut findings) = (0, Findings::default());
     let Some((own, others)) = sources.split_last() else { return (Schema::default(), findings) };
     for source in others {
@@ -73,17 +77,22 @@ pub fn read(sources: &[&Arc<Source>], is_complete: bool) -> (Schema, Findings) {
         let _ = reader.document(source);
     }
     reader.wrong.clear();
+    reader.strict.clear();
+    reader.defaults.clear();
     let first = reader.open.len();
     match reader.document(own) {
         Ok(index) => root = index,
         Err(broken) => findings.push(*broken),
     }
     reader.resolve(first, is_complete);
+    reader.check_defaults();
     let place = |(span, sentence, fix): (Span, String, String)| {
         Finding::error(RULE, own.name.as_str(), sentence, fix).at(&span.place(own))
     };
     findings.extend(reader.wrong.into_iter().map(place));
-    (Schema { types: reader.types, root }, findings)
+    let mut strict = Findings::default();
+    strict.extend(reader.strict.into_iter().map(place));
+    (Schema { types: reader.types, root, strict }, findings)
 }
 
 /// Returns the text with blanks in place of comments.
@@ -124,11 +133,15 @@ fn without_comments(text: &str) -> String {
 /// A name that was used, the full name that it means, the place of the type that it stands for, and its position.
 type Open = (String, String, Index, Span);
 
+#[derive(Default)]
 struct Reader {
     types: Vec<Type>,
     names: HashMap<String, Index>,
     open: Vec<Open>,
     wrong: Vec<(Span, String, String)>,
+    strict: Vec<(Span, String, String)>,
+    /// The defaults of fields, with their types.
+    defaults: Vec<(Index, Value, Span)>,
 }
 
 impl Reader {
@@ -241,12 +254,18 @@ impl Reader {
         let full = full(text, said);
         let namespace = full.rsplit_once('.').map_or("", |(namespace, _)| namespace).to_owned();
         self.check_name(full.rsplit('.').next().unwrap_or_default(), own.span);
+        if text.contains('.') {
+            self.check_namespace(text, own.span);
+        } else if let Some(written) = node.get("namespace") {
+            self.check_namespace(&full, written.span);
+        }
         if PRIMITIVES.contains(&full.as_str()) {
             self.refuse(own.span, format!("`{full}` is a type of Avro"), "give it another name");
         }
         let aliases = self.aliases(node);
         for (alias, span) in &aliases {
             self.check_name(alias.rsplit('.').next().unwrap_or_default(), *span);
+            self.check_namespace(alias, *span);
         }
         let aliases = aliases.into_iter().map(|(alias, _)| self::full(&alias, &namespace)).collect();
         let name = Name { full: full.clone(), aliases };
@@ -340,10 +359,12 @@ impl Reader {
             if !known.insert(text.to_owned()) {
                 self.refuse(span, format!("the record has the field `{}` twice", excerpt(text)), "remove one");
             }
+            let of = self.read(of, namespace);
+            self.defaults.extend(node.get("default").map(|default| (of, default.to_json(), default.span)));
             fields.push(Field {
                 name: text.to_owned(),
                 aliases: self.aliases(node).into_iter().map(|(alias, _)| alias).collect(),
-                of: self.read(of, namespace),
+                of,
                 has_default: node.get("default").is_some(),
             });
         }
@@ -374,6 +395,33 @@ impl Reader {
         if !name.starts_with(is_letter) || !name.chars().all(|c| is_letter(c) || c.is_numeric()) {
             let sentence = format!("`{}` is no name of Avro", excerpt(name));
             self.refuse(span, sentence, "use letters, digits and underscores, and begin with no digit");
+        } else if !name.is_ascii() {
+            let fix = "use only A to Z, a to z, digits and underscores";
+            self.strict.push((span, format!("`{}` is no name of Avro", excerpt(name)), fix.to_owned()));
+        }
+    }
+
+    fn check_namespace(&mut self, full: &str, span: Span) {
+        let is_name = |part: &str| {
+            part.starts_with(|c: char| !c.is_ascii_digit())
+                && part.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
+        };
+        let namespace = full.rsplit_once('.').map_or("", |(namespace, _)| namespace);
+        if !namespace.is_empty() && !namespace.split('.').all(is_name) {
+            let fix = "use only A to Z, a to z, digits and underscores between the dots, and begin with no digit";
+            self.strict.push((span, format!("`{}` is no namespace of Avro", excerpt(namespace)), fix.to_owned()));
+        }
+    }
+
+    fn check_defaults(&mut self) {
+        let mut judge = Defaults::new(&self.types);
+        for (_, default, span) in self.defaults.iter().filter(|(of, default, _)| !judge.is_valid(*of, default)) {
+            let fix = if default.is_null() {
+                "make the type a union: `[\"null\", TYPE]`"
+            } else {
+                "write a value of that type"
+            };
+            self.strict.push((*span, "the default does not have the type of its field".to_owned(), fix.to_owned()));
         }
     }
 

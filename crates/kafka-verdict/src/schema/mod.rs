@@ -1,15 +1,26 @@
 //! Schemas of Schema Registry: is one valid, and does a new version keep the compatibility that its subject promises?
 
 mod avro;
+mod avro_defaults;
 mod compatible;
 mod json;
+mod json_changes;
+mod json_schema;
+mod json_shape;
+mod json_valid;
 mod protobuf;
+mod protobuf_changes;
+mod subjects;
+mod verdict;
 mod whole;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kube_verdict::source::{Findings, Source};
 
+pub use subjects::{Declared, Reference, Subjects, in_context};
+pub use verdict::Verdict;
 pub use whole::{Subject, Whole};
 
 /// The rule for schemas that the registry refuses.
@@ -50,23 +61,27 @@ impl Format {
 /// Returns the mistakes in the last one of these schemas. The others are those to which it refers. `is_complete` is false if
 /// it refers to more.
 pub fn judge(format: Format, schemas: &[&Arc<Source>], is_complete: bool) -> Findings {
-    let mut findings = Findings::default();
-    let Some(own) = schemas.last() else { return findings };
+    let Some(own) = schemas.last() else { return Findings::default() };
     match format {
-        Format::Avro => findings = avro::read(schemas, is_complete).1,
-        Format::Json => findings.extend(json::broken(own, own)),
-        Format::Protobuf => findings.extend(protobuf::broken(own)),
+        Format::Avro => avro::read(schemas, is_complete).1,
+        // Only `Subjects` knows under which names it refers to the others.
+        Format::Json => json_valid::judge(
+            own,
+            &json_schema::Documents::read(&own.text, BTreeMap::new(), is_complete && schemas.len() == 1),
+        ),
+        Format::Protobuf => protobuf::judge(schemas, is_complete),
     }
-    findings
 }
 
 /// Returns why a new version of an Avro schema breaks the compatibility of its subject: `BACKWARD`, `FORWARD_TRANSITIVE`.
 /// Each version is the last of its schemas, as for [`judge`].
 pub fn conflict(compatibility: &str, old: &[&Arc<Source>], new: &[&Arc<Source>]) -> Option<String> {
     let (old, new) = (avro::read(old, false).0, avro::read(new, false).0);
-    let is = |word| compatibility.starts_with(word) || compatibility.starts_with("FULL");
-    let backward =
-        || compatible::conflict(&new, &old).map(|why| format!("new programs cannot read old records: {why}"));
-    let forward = || compatible::conflict(&old, &new).map(|why| format!("old programs cannot read new records: {why}"));
-    is("BACKWARD").then(backward).flatten().or_else(|| is("FORWARD").then(forward).flatten())
+    let compare = |writer: &_, reader: &_| {
+        compatible::conflict(reader, writer).map_or(Verdict::Compatible, Verdict::Incompatible)
+    };
+    match Verdict::at_level(compatibility, &old, &new, compare) {
+        Verdict::Incompatible(why) => Some(why),
+        _ => None,
+    }
 }

@@ -51,6 +51,13 @@ impl<'s> Whole<'s> {
         self.schemas.iter().collect()
     }
 
+    /// Returns the subjects to which it refers, also through others, in the order of their names.
+    pub(super) fn subjects(&self) -> Vec<&'s str> {
+        let mut all: Vec<_> = self.seen.iter().copied().collect();
+        all.sort_unstable();
+        all
+    }
+
     /// True if it refers to no others.
     pub fn is_complete(&self) -> bool {
         !self.lacks

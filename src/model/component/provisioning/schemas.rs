@@ -1,8 +1,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kafka_verdict::schema::{Format, Subject, Whole, judge};
-use kube_verdict::source::{Findings, Source, excerpt, nearest};
+use kafka_verdict::schema::{self as registry, Declared, Format, Subjects, in_context};
+use kube_verdict::source::{Finding, Findings, Severity, Source, excerpt, nearest};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -71,7 +71,7 @@ pub struct Reference {
     pub name: String,
     /// The subject.
     pub subject: String,
-    /// The version of the subject. Unset: the newest one.
+    /// The version of the subject. Unset: the one that matches its file in the values, or else the newest one.
     pub version: Option<Count>,
 }
 
@@ -89,6 +89,13 @@ pub fn check(context: &Context, scopes: &[Scope], findings: &mut Findings) {
         let sentence = "there is no Schema Registry that could have these schemas";
         context.error(findings, "missing-registry", &scope.path(&["schemas"]), sentence, fix);
     }
+    let mut subjects = Subjects::default();
+    for (scope, (name, schema)) in all() {
+        check_name(context, &scope.path(&["schemas", name]), name, findings);
+        if let Some(declared) = schema.declared() {
+            subjects.insert(name, declared);
+        }
+    }
     for (scope, (name, schema)) in all().filter(|(_, (_, schema))| schema.state == Presence::Present) {
         let path = scope.path(&["schemas", name]);
         let Some(file) = &schema.file else {
@@ -96,36 +103,74 @@ pub fn check(context: &Context, scopes: &[Scope], findings: &mut Findings) {
             context.error(findings, "missing-schema", &path, "the subject has no schema", fix);
             continue;
         };
-        check_references(context, &schemas, &path, schema, findings);
-        let Some(format) = Format::of_file(file) else {
+        check_references(context, &schemas, &path, name, schema, findings);
+        if Format::of_file(file).is_none() {
             let path = [&path[..], &["file"]].concat();
             let sentence =
                 format!("the name of `{}` does not say if it is Avro, JSON Schema or Protobuf", excerpt(file));
             context.error(findings, "schema-language", &path, sentence, "let it end with `.avsc`, `.json` or `.proto`");
             continue;
-        };
-        let whole = Whole::of(name, &|subject| schemas.get(subject).map(|schema| schema.subject()));
-        if whole.refers_to(name) {
+        }
+        if subjects.is_circular(name) {
             let path = [&path[..], &["references"]].concat();
             let sentence = "the schema refers to itself, so none of them can be the first in the registry";
             context.error(findings, "circular-reference", &path, sentence, "put these types into one schema");
         }
-        if schema.loaded.is_some() {
-            findings.extend(judge(format, &whole.schemas(), whole.is_complete()));
+        findings.extend(subjects.judge(name));
+        if let Some((severity, note)) = strictness(context) {
+            let noted = |one: Finding| Finding { severity, fix: format!("{}; {note}", one.fix), ..one };
+            findings.extend(subjects.judge_strictly(name).into_iter().map(noted));
         }
     }
+}
+
+/// Returns how wrong names and defaults of Avro count, with a note for the fix. `None` if the registry takes them.
+fn strictness(context: &Context) -> Option<(Severity, &'static str)> {
+    let own = &context.values.schema_registry;
+    if !own.enabled {
+        return Some((Severity::Warning, "Schema Registry refuses this from 8.2 on"));
+    }
+    let is_off = own.config.get("schema.validate.new.schemas").is_some_and(|value| value.eq_ignore_ascii_case("false"));
+    let note = "or keep it, and set `schema.validate.new.schemas: false` in schemaRegistry.config";
+    (context.version(&own.version).minor() >= (8, 2) && !is_off).then_some((Severity::Error, note))
 }
 
 impl Schema {
-    fn subject(&self) -> Subject<'_> {
-        Subject {
-            schema: self.loaded.as_ref().map(|Loaded(source)| source.clone()),
-            references: self.references.iter().map(|one| one.subject.as_str()).collect(),
-        }
+    fn declared(&self) -> Option<Declared<'_>> {
+        let references = self.references.iter().map(|one| registry::Reference {
+            name: &one.name,
+            subject: &one.subject,
+            version: one.version.map(|version| version.0.into()),
+        });
+        let format = Format::of_file(self.file.as_ref()?)?;
+        Some(Declared { format, schema: self.loaded.as_ref()?.0.clone(), references: references.collect() })
     }
 }
 
-fn check_references(context: &Context, schemas: &Schemas, path: &[&str], schema: &Schema, findings: &mut Findings) {
+/// Reports a name that the registry refuses, or takes for another one.
+fn check_name(context: &Context, path: &[&str], name: &str, findings: &mut Findings) {
+    let local = name.strip_prefix(":.").map_or(name, |rest| rest.split_once(':').map_or("", |(_, local)| local));
+    let fix = if name.starts_with(":.:") {
+        "remove `:.:`: subjects of the default context have no prefix"
+    } else if name.contains(|c: char| c == ';' || c == '\\' || c.is_control()) {
+        "use a name without `;`, `\\` and control characters"
+    } else if ["", "__GLOBAL", "__EMPTY"].contains(&local) || [".", ".."].contains(&name) {
+        "use another name, such as `orders-value` or `:.CONTEXT:orders-value`"
+    } else {
+        return;
+    };
+    let sentence = format!("Schema Registry keeps no subject under the name `{}`", excerpt(name));
+    context.error(findings, "subject-name", path, sentence, fix);
+}
+
+fn check_references(
+    context: &Context,
+    schemas: &Schemas,
+    path: &[&str],
+    name: &str,
+    schema: &Schema,
+    findings: &mut Findings,
+) {
     for (number, reference) in schema.references.iter().enumerate() {
         let number = number.to_string();
         let path = [path, &["references", &number]].concat();
@@ -136,7 +181,10 @@ fn check_references(context: &Context, schemas: &Schemas, path: &[&str], schema:
             }
         }
         let path = [&path[..], &["subject"]].concat();
-        let subject = reference.subject.as_str();
+        let subject = &*in_context(name, &reference.subject);
+        if !reference.subject.is_empty() {
+            check_name(context, &path, subject, findings);
+        }
         match schemas.get(subject) {
             Some(other) if other.state == Presence::Absent => {
                 let sentence = format!("`{}` is deleted, which this schema needs", excerpt(subject));
