@@ -28,6 +28,7 @@ mod policies;
 mod provisioning;
 mod reports;
 mod repositories;
+mod restarts;
 mod risks;
 mod rules;
 mod schema_of_values;

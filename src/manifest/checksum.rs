@@ -1,44 +1,39 @@
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
 
 use kube_verdict::pod::{containers, items, pod_template_path, pod_volumes};
 use rayon::prelude::*;
 use serde_json::{Map, Value};
+use sha2::digest::Output;
 use sha2::{Digest, Sha256};
 
-use super::{Manifests, Object};
+use super::{Manifests, Object, effective, script};
 
 /// The pod annotation with the checksum of the ConfigMaps that the pods read at startup.
 pub const CHECKSUM_ANNOTATION: &str = "cpgen.dev/config-checksum";
 
 /// The annotation of a ConfigMap that is `live` if processes reload it themselves. Its changes restart no pods.
-const RELOAD_ANNOTATION: &str = "cpgen.dev/reload";
+pub const RELOAD_ANNOTATION: &str = "cpgen.dev/reload";
 
 /// The annotation of a Job that is `on-change` if every change of its content shall run it. Kubernetes runs no Job twice,
 /// so its name gets a checksum at the end.
 const RUN_ANNOTATION: &str = "cpgen.dev/run";
 
+/// The folder in pods with the files whose readers cpgen knows.
+const OWN_FILES: &str = "/etc/cpgen/";
+
 const WORKLOADS: [&str; 3] = ["StatefulSet", "Deployment", "DaemonSet"];
 
 /// Adds a checksum annotation to the pods of every workload, so that `kubectl apply` restarts them when the data of a
 /// ConfigMap that they refer to changes. Only ConfigMaps of this platform count, without their labels and annotations.
+/// In the files below `/etc/cpgen`, comments and shell functions that the pod never calls do not count either.
 /// A Job that runs on every change gets a name of its own for each. Must run after the patches, which may change data.
 pub fn stamp(manifests: &mut Manifests) {
-    let is_read = |object: &&Object| object.kind() == "ConfigMap" && !reloads(&object.value);
-    let of_one = |object: &Object| {
-        let place = (object.namespace().map(str::to_owned), object.name().to_owned());
-        (place, [canonical(object.value.get("binaryData")), canonical(object.value.get("data"))])
-    };
-    let data: BTreeMap<_, _> = manifests.objects.par_iter().filter(is_read).map(of_one).collect();
-    let is_stamped = |object: &&mut Object| WORKLOADS.contains(&object.kind()) || runs_on_change(object);
-    for object in manifests.objects.iter_mut().filter(is_stamped) {
-        let namespace = object.namespace().map(str::to_owned);
-        let used = config_maps(&object.value).into_iter().filter_map(|name| {
-            let key = (namespace.clone(), name.to_owned());
-            data.get(&key).map(|data| (key.1, data))
-        });
-        let used: Vec<_> = used.collect();
-        if !used.is_empty() {
-            let checksum = checksum(&used);
+    let read = manifests.objects.par_iter().filter(|object| object.kind() == "ConfigMap" && !reloads(&object.value));
+    let all: ConfigMaps = read.map(|object| ((object.namespace(), object.name()), Content::of(object))).collect();
+    let checksums: Vec<_> = manifests.objects.par_iter().map(|object| checksum(object, &all)).collect();
+    for (object, checksum) in manifests.objects.iter_mut().zip(checksums) {
+        if let Some(checksum) = checksum {
             annotate_pods(object, checksum);
         }
         if runs_on_change(object) {
@@ -80,13 +75,91 @@ fn text<'a>(value: &'a Value, pointer: &str) -> Option<&'a str> {
     value.pointer(pointer).and_then(Value::as_str)
 }
 
-fn checksum(used: &[(String, &[String; 2])]) -> String {
-    let mut sha = Sha256::new();
-    for (name, [binary, data]) in used {
-        // JSON and names contain no line breaks, so different ConfigMaps never give the same text.
-        sha.update(format!("{name}\n{binary}\n{data}\n"));
+/// ConfigMaps by namespace and name.
+type ConfigMaps<'a> = BTreeMap<(Option<&'a str>, &'a str), Content<'a>>;
+
+/// The content of a ConfigMap. Many workloads can share one, so each form is computed once.
+struct Content<'a> {
+    object: &'a Value,
+    whole: OnceLock<String>,
+    effective: OnceLock<Output<Sha256>>,
+}
+
+impl<'a> Content<'a> {
+    fn of(object: &'a Object) -> Content<'a> {
+        Content { object: &object.value, whole: OnceLock::new(), effective: OnceLock::new() }
     }
-    format!("{:.32x}", sha.finalize())
+
+    /// Returns all of the data. JSON contains no line breaks, so different data never give the same text.
+    fn whole(&self) -> &str {
+        self.whole.get_or_init(|| ["binaryData", "data"].map(|field| canonical(self.object.get(field)) + "\n").concat())
+    }
+
+    /// Returns the hash of all files but the scripts, without comments.
+    fn effective(&self) -> &Output<Sha256> {
+        self.effective.get_or_init(|| {
+            let mut sha = Sha256::new_with_prefix(canonical(self.object.get("binaryData")));
+            for (name, text) in self.files().filter(|file| !is_script(file)) {
+                add_file(&mut sha, name, &effective::content(name, text));
+            }
+            sha.finalize()
+        })
+    }
+
+    /// Returns the names and texts in `data`, sorted.
+    fn files(&self) -> impl Iterator<Item = (&'a str, &'a str)> {
+        let data = self.object["data"].as_object().into_iter().flatten();
+        data.filter_map(|(name, text)| Some((name.as_str(), text.as_str()?))).collect::<BTreeMap<_, _>>().into_iter()
+    }
+}
+
+fn is_script((name, _): &(&str, &str)) -> bool {
+    name.ends_with(".sh")
+}
+
+fn add_file(sha: &mut Sha256, name: &str, text: &str) {
+    sha.update(format!("{name} {}\n", text.len()));
+    sha.update(text);
+}
+
+/// Returns the checksum for the pods of an object. `None` if it has no pods that restart, or if they read none of `all`.
+fn checksum(object: &Object, all: &ConfigMaps) -> Option<String> {
+    if !WORKLOADS.contains(&object.kind()) && !runs_on_change(object) {
+        return None;
+    }
+    let named = config_maps(&object.value).into_iter();
+    let used: Vec<_> = named.filter_map(|name| Some((name, all.get(&(object.namespace(), name))?))).collect();
+    let own = own_config_maps(&object.value);
+    let (mut sha, mut scripts, mut commands) = (Sha256::new(), Vec::new(), Vec::new());
+    for (name, content) in &used {
+        sha.update(format!("{name}\n"));
+        if own.contains(name) {
+            sha.update(content.effective());
+            scripts.extend(content.files().filter(is_script));
+        } else {
+            sha.update(content.whole());
+            commands.extend(content.files().filter(is_script).map(|(_, text)| text));
+        }
+    }
+    for container in containers(&object.value) {
+        let words = items(container.value, "command").chain(items(container.value, "args"));
+        commands.extend(words.filter_map(Value::as_str));
+    }
+    for ((name, _), code) in scripts.iter().zip(script::executed(&scripts, &commands)) {
+        add_file(&mut sha, name, &code);
+    }
+    (!used.is_empty()).then(|| format!("{:.32x}", sha.finalize()))
+}
+
+/// Returns the names of the ConfigMaps that the pods of a workload mount below [`OWN_FILES`].
+fn own_config_maps(workload: &Value) -> BTreeSet<&str> {
+    let mut mounted = BTreeSet::new();
+    for container in containers(workload) {
+        let is_own = |mount: &&Value| text(mount, "/mountPath").is_some_and(|path| path.starts_with(OWN_FILES));
+        mounted.extend(items(container.value, "volumeMounts").filter(is_own).map(|mount| text(mount, "/name")));
+    }
+    let volumes = pod_volumes(workload).filter(|volume| mounted.contains(&text(volume, "/name")));
+    volumes.filter_map(|volume| text(volume, "/configMap/name")).collect()
 }
 
 /// Returns `data` as JSON with sorted keys, so that their order does not matter.

@@ -1,17 +1,20 @@
 //! The objects that the templates rendered: parsed, patched by the user, stamped with checksums, in apply order.
 
 mod checksum;
+mod effective;
 mod labels;
 mod manifests;
 mod namespace;
 mod object;
 mod order;
 pub mod patch;
+mod script;
 
-pub use checksum::{CHECKSUM_ANNOTATION, reloads, stamp};
+pub use checksum::{CHECKSUM_ANNOTATION, RELOAD_ANNOTATION, reloads, stamp};
 pub use labels::{label, labels_at, selects};
 pub use manifests::Manifests;
 pub use namespace::place;
 pub use object::Object;
 pub use order::sort;
 pub use patch::Patch;
+

@@ -1,0 +1,199 @@
+//! What bash executes of the scripts of a pod: no comments, and no functions that nothing calls.
+//!
+//! The result goes into checksums, so it must not change with the version of a parser library. A script with syntax that
+//! this module does not follow counts in full: a needless restart is better than a missing one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A function of a sourced file, or a line outside such functions.
+struct Piece {
+    function: Option<String>,
+    code: String,
+}
+
+/// Returns the code of each of `scripts` (file name and text) that they or the `commands` of containers can reach.
+pub(super) fn executed(scripts: &[(&str, &str)], commands: &[&str]) -> Vec<String> {
+    let files: Vec<Vec<Piece>> = scripts.iter().map(|(_, text)| pieces(text)).collect();
+    let names: BTreeSet<&str> = scripts.iter().map(|(name, _)| *name).collect();
+    let mut uncalled: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let mut open = commands.to_vec();
+    for piece in files.iter().flatten() {
+        match &piece.function {
+            Some(name) => uncalled.entry(name).or_default().push(&piece.code),
+            None => open.push(&piece.code),
+        }
+    }
+    while let Some(code) = open.pop() {
+        if code.lines().any(|line| runs_unknown_code(line, &names)) {
+            uncalled.clear();
+        }
+        for word in code.split(|c| !is_of_name(c)).filter(|word| !word.is_empty()) {
+            open.extend(uncalled.remove(word).into_iter().flatten());
+            // `await_$what` can call every function whose name begins so.
+            while word.ends_with('_')
+                && let Some((&name, _)) = uncalled.range(word..).next().filter(|(name, _)| name.starts_with(word))
+            {
+                open.extend(uncalled.remove(name).into_iter().flatten());
+            }
+        }
+    }
+    let is_reached = |piece: &&Piece| piece.function.as_deref().is_none_or(|name| !uncalled.contains_key(name));
+    files.iter().map(|file| file.iter().filter(is_reached).map(|piece| piece.code.as_str()).collect()).collect()
+}
+
+fn is_of_name(c: char) -> bool {
+    c.is_ascii_alphanumeric() || c == '_'
+}
+
+/// True if a line uses `eval`, or sources a file that is not among `known`. Such code could call any function.
+fn runs_unknown_code(line: &str, known: &BTreeSet<&str>) -> bool {
+    let mut words = line.split([' ', '\t', ';', '(', ')', '&', '|']).filter(|word| !word.is_empty());
+    let is_known = |path: &str| path.trim_matches('"').rsplit('/').next().is_some_and(|name| known.contains(name));
+    while let Some(word) = words.next() {
+        if word == "eval" || matches!(word, "." | "source") && !words.next().is_some_and(is_known) {
+            return true;
+        }
+    }
+    false
+}
+
+/// Splits a script. One with a `#!` line stays whole, because it may compute the names of its own functions.
+fn pieces(text: &str) -> Vec<Piece> {
+    let whole = |code| vec![Piece { function: None, code }];
+    let joined =
+        |lines: &[String]| lines.iter().flat_map(|line| [line.trim_start_matches([' ', '\t']), "\n"]).collect();
+    let Some(lines) = lines(text) else { return whole(text.to_owned()) };
+    if let Some(interpreter) = text.lines().next().filter(|line| line.starts_with("#!")) {
+        return whole(format!("{interpreter}\n{}", joined(&lines)));
+    }
+    let mut pieces = Vec::new();
+    let mut rest = &lines[..];
+    while !rest.is_empty() {
+        let (function, length) = function(rest).unzip();
+        let (own, behind) = rest.split_at(length.unwrap_or(1));
+        pieces.push(Piece { function, code: joined(own) });
+        rest = behind;
+    }
+    pieces
+}
+
+/// Returns the name and the number of lines of the function that `lines` begin with: `name() { command; }`, or `name() {`,
+/// an indented body and `}`.
+fn function(lines: &[String]) -> Option<(String, usize)> {
+    let (name, body) = lines.first()?.split_once("() {").filter(|(name, _)| name.chars().all(is_of_name))?;
+    if !body.is_empty() {
+        let inner = body.strip_suffix("; }")?;
+        return (!inner.contains(" }") && !inner.contains(";}")).then(|| (name.to_owned(), 1));
+    }
+    let end = 1 + lines[1..].iter().position(|line| !line.starts_with([' ', '\t']))?;
+    (lines[end] == "}").then(|| (name.to_owned(), end + 1))
+}
+
+/// A construct that has begun and not ended.
+#[derive(Clone, Copy, PartialEq)]
+enum Open {
+    /// `'`
+    Single,
+    /// `$'`
+    Ansi,
+    /// `"`
+    Double,
+    /// `${`
+    Parameter,
+    /// `(` or `$(`: its offset, and whether one of the others is around it.
+    Parenthesis { at: usize, is_quoted: bool },
+}
+
+/// Returns the lines of a script without comments and empty lines. A line goes on while quotes or parentheses are open.
+/// `None` for here documents, backticks, and other syntax in which a `#` could be text.
+fn lines(text: &str) -> Option<Vec<String>> {
+    let bytes = text.as_bytes();
+    let (mut lines, mut line, mut open) = (Vec::new(), Vec::new(), Vec::new());
+    // `blanks` counts the unquoted blanks at the end of `line`.
+    let (mut at, mut line_start, mut blanks, mut begins_word) = (0, 0, 0, true);
+    while at <= bytes.len() {
+        let rest = if at < bytes.len() { &bytes[at..] } else { b"\n" };
+        let inner = open.last().copied();
+        let is_code = matches!(inner, None | Some(Open::Parenthesis { .. }));
+        let is_quoted = !matches!(inner, None | Some(Open::Parenthesis { is_quoted: false, .. }));
+        let mut begin = |construct, length| {
+            open.push(construct);
+            length
+        };
+        let length = match (inner, rest) {
+            (Some(Open::Single | Open::Ansi), [b'\'', ..])
+            | (Some(Open::Double), [b'"', ..])
+            | (Some(Open::Parameter), [b'}', ..])
+            | (Some(Open::Parenthesis { .. }), [b')', ..]) => open.pop().map(|_| 1)?,
+            (Some(Open::Single), _) => 1,
+            (_, [b'\\', _, ..]) => 2,
+            (Some(Open::Ansi), _) => 1,
+            (_, [b'`', ..]) => return None,
+            (_, [b'$', b'$', ..]) => 2,
+            (_, [b'$', b'{', ..]) => begin(Open::Parameter, 2),
+            (_, [b'$', b'(', ..]) => begin(Open::Parenthesis { at, is_quoted }, 2),
+            (Some(Open::Double), _) => 1,
+            (_, [b'$', b'\'', ..]) => begin(Open::Ansi, 2),
+            (_, [b'\'', ..]) => begin(Open::Single, 1),
+            (_, [b'"', ..]) => begin(Open::Double, 1),
+            (Some(Open::Parameter), _) => 1,
+            (_, [b'<', b'<', b'<', ..]) => 3,
+            (_, [b'<', b'<', ..] | [b';' | b'&' | b'|' | b'(' | b')', b'#', ..]) => return None,
+            (_, [b'(', ..]) => begin(Open::Parenthesis { at, is_quoted }, 1),
+            // The `)` of its patterns would seem to lead back into the quotes.
+            _ if is_quoted && rest.starts_with(b"case ") => return None,
+            // This may be a regular expression.
+            (Some(Open::Parenthesis { at, .. }), [b'#', ..]) if begins_word && at >= line_start => return None,
+            (_, [b'#', ..]) if begins_word => {
+                at += rest.iter().take_while(|byte| **byte != b'\n').count();
+                continue;
+            }
+            _ => 1,
+        };
+        at += length;
+        begins_word = is_code && matches!(rest[0], b' ' | b'\t' | b'\n');
+        if is_code && rest[0] == b'\n' {
+            line.truncate(line.len() - blanks);
+            (line_start, blanks) = (at, 0);
+            if inner.is_none() && !line.is_empty() {
+                lines.push(String::from_utf8(std::mem::take(&mut line)).ok()?);
+            } else if inner.is_some() && (!line.ends_with(b"\n") || line.ends_with(b"\\\n")) {
+                line.push(b'\n');
+            }
+        } else {
+            line.extend(&rest[..length]);
+            blanks = if begins_word { blanks + 1 } else { 0 };
+        }
+    }
+    open.is_empty().then_some(lines)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::process::Command;
+
+    use super::lines;
+    use crate::render::Templates;
+
+    /// Returns a script as bash has parsed it, without white space.
+    fn parsed(script: &str) -> String {
+        let output =
+            Command::new("bash").arg("-c").arg(format!("f() {{\n{script}\n}}; declare -f f")).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        // Bash before 5.2 keeps the comments inside `$(...)`.
+        let text = String::from_utf8_lossy(&output.stdout);
+        text.lines().filter(|line| !line.trim_start().starts_with("# ")).flat_map(str::split_whitespace).collect()
+    }
+
+    #[test]
+    fn bash_reads_every_built_in_script_the_same_without_its_comments() {
+        let templates = Templates::default();
+        let paths: Vec<_> = Templates::built_in().into_iter().filter(|path| path.ends_with(".sh")).collect();
+        assert!(paths.contains(&"part/functions.sh"));
+        for path in paths {
+            let text = templates.text(path).unwrap();
+            let lines = lines(text).unwrap_or_else(|| panic!("{path} has syntax with which comments restart pods"));
+            assert_eq!(parsed(&lines.join("\n")), parsed(text), "{path}");
+        }
+    }
+}
