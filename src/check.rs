@@ -10,6 +10,8 @@ use rayon::prelude::*;
 
 use crate::manifest::{Manifests, Object};
 
+pub use crate::moved::in_check::*;
+
 /// Objects without errors. Only [`check`] creates this type.
 #[derive(Clone, Debug)]
 pub struct Checked {

@@ -11,9 +11,13 @@ pub mod import;
 pub mod manifest;
 pub mod model;
 pub mod monitoring;
+mod moved;
 pub mod overview;
 pub mod reach;
+mod renamed;
 pub mod render;
 pub mod rules;
 pub mod terminal;
 pub mod values;
+
+pub use crate::moved::in_root::*;

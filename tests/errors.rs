@@ -206,7 +206,7 @@ fn names() {
             values("of the namespace", "namespace: Streaming.prod\n"),
             values("of a domain", "kubernetes: { clusterDomain: \"cluster..local\" }\n"),
             values("of a cluster id", "kraft: { clusterId: not-a-cluster-id }\n"),
-            values("of versions", "platform: { version: \"7.9\" }\nkubernetes: { version: \"1.99\" }\n"),
+            values("of versions", "platform: { version: \"7.9\" }\nkubernetes: { version: \"1.19\" }\n"),
             values("of versions that are not known", "platform: { version: 5.5.1 }\nkubernetes: { version: latest }\n"),
             values("of a disk", "kafka:\n  storage:\n    \"data,log\":\n      size: 1Gi\n"),
             values(

@@ -51,13 +51,17 @@ fn init_takes_any_name_that_kubernetes_takes() {
     }
 }
 
-/// The defaults alone are a platform that nobody asked for.
 #[test]
-fn render_needs_a_values_file() {
+fn without_values_the_defaults_apply_with_a_warning() {
     let folder = Folder::new();
-    for command in [&["render"][..], &["show", "endpoints"], &["show", "diagram"], &["render", "--set", "name=a"]] {
-        refused(&folder.feed(command, b"name: piped\n"), 2, &["no values.yaml", "cpgen init", "-f FILE", "-f -"]);
+    for command in [&["render"][..], &["show", "endpoints"], &["show", "images"], &["show", "alerts"]] {
+        let run = folder.feed(command, b"name: piped\n");
+        assert_eq!((run.code, run.stdout), (0, quiet(&folder, &[command, &["-f", "/dev/null"]].concat())));
+        assert!(run.stderr.starts_with("warning: there is no values.yaml"), "{}", run.stderr);
+        assert_eq!(run.stderr.matches("`cpgen init`").count(), 1, "{}", run.stderr);
     }
+    assert!(quiet(&folder, &["render", "--set", "name=a", "-o", "name"]).contains("service/a-kafka\n"));
+    refused(&folder.run(&["plan", "kraft", "--output-dir", "plan"]), 2, &["no values.yaml", "cpgen init", "-f -"]);
     folder.write("values.yaml", "name: here\n");
     let run = folder.feed(&["render", "-o", "name", "-s", "kafka/service.yaml"], b"name: piped\n");
     assert_eq!((run.stdout.as_str(), run.stderr.as_str()), ("service/here-kafka\n", "using values.yaml\n"));
@@ -70,8 +74,14 @@ fn render_needs_a_values_file() {
 /// A preset must run on any cluster, and nobody outside may reach it.
 #[test]
 fn presets_need_nothing_and_open_nothing() {
-    for (preset, needs) in [("laptop", ""), ("production", ""), ("enterprise", "confluent-license"), ("zookeeper", "")]
-    {
+    for (preset, needs) in [
+        ("laptop", ""),
+        ("production", ""),
+        ("enterprise", "confluent-license"),
+        ("zookeeper", ""),
+        ("quickstart", ""),
+        ("kraft", "confluent-license"),
+    ] {
         let folder = Folder::new();
         folder.write("v.yaml", quiet(&folder, &["init", "--preset", preset, "-o", "-"]));
         let endpoints = quiet(&folder, &["show", "endpoints", "-f", "v.yaml"]);

@@ -132,6 +132,15 @@ fn authorities_stay_in_their_file() {
     assert_eq!(pod.say("secret_properties", &[]), format!("client.ssl.truststore.location={}\n", file.display()));
 }
 
+/// Users keep their copies of the start scripts of earlier releases.
+#[test]
+fn functions_take_the_arguments_of_earlier_releases() {
+    let pod = Pod::new();
+    assert_eq!(pod.say("attach KAFKA_OPTS; echo $KAFKA_HEAP_OPTS", &[("CPGEN_HEAP_OPTS", "-Xmx3g")]), "-Xmx3g\n");
+    pod.0.write("lib/own-1.jar", "");
+    assert_eq!(pod.say("agent lib/own-*.jar", &[]), "lib/own-1.jar\n");
+}
+
 #[test]
 fn an_image_without_agents_serves_all_the_same() {
     let pod = Pod::new();

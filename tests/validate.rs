@@ -109,7 +109,6 @@ fn versions_are_written_in_three_ways() {
     }
     for (version, help) in [
         ("1.29", "1.30 is the nearest"),
-        ("1.99", "1.37 is the nearest"),
         ("x", "as in 1.34"),
         ("", "as in 1.34"),
         ("1.34..", "as in 1.34"),

@@ -3,6 +3,9 @@
 # Kafka takes 1.5 GiB of memory. With all components below it is 4.5 GiB, which fits a node with 8 GiB.
 name: cp
 
+platform:
+  version: 8.3.2
+
 defaults:
   placement: { hosts: none, zones: none }
 
@@ -18,7 +21,7 @@ kafka:
   storage: { disk0: { size: 2Gi } }
   minReadySeconds: 0
 
-# Change `false` to `true` for what you need.
+# `enabled` turns each of these on or off.
 
 schemaRegistry:
   enabled: false

@@ -5,7 +5,7 @@ name: orders
 namespace: streaming
 
 platform:
-  version: 8.3.0
+  version: 8.3.2
 
 kraft:
   replicas: 3

@@ -5,7 +5,7 @@ name: orders
 namespace: streaming
 
 platform:
-  version: 7.9.2
+  version: 7.9.11
   metadata: zookeeper
 
 # Disks have the default StorageClass of the cluster. Add `class: NAME` beside a size for another one.

@@ -70,7 +70,7 @@ pub struct CpHelmCharts {
     /// Format of the report.
     #[arg(long, value_enum, default_value_t = ReportFormat::Text, value_name = "FORMAT")]
     pub report: ReportFormat,
-    /// Upgrade to this version of Confluent Platform. It must still have ZooKeeper: `7.9.2`.
+    /// Upgrade to this version of Confluent Platform. It must still have ZooKeeper: `7.9.11`.
     #[arg(long, value_name = "VERSION")]
     pub upgrade_to: Option<String>,
 }

@@ -16,6 +16,8 @@ pub use plan::{Plan, PlanControllers, PlanInput, PlanKraft};
 
 use crate::emit::report::ReportFormat;
 
+pub use crate::moved::in_cli::*;
+
 /// Kubernetes manifests for Confluent Platform, checked before you apply them.
 #[derive(Debug, Parser)]
 #[command(name = "cpgen", version, max_term_width = 100, after_help = EXIT_CODES)]
@@ -414,6 +416,10 @@ pub enum Preset {
     Enterprise,
     /// Confluent Platform 7.9, the last with ZooKeeper.
     Zookeeper,
+    /// Like `laptop`, with Schema Registry, Connect, REST Proxy and ksqlDB.
+    Quickstart,
+    /// Like `enterprise`, with REST Proxy.
+    Kraft,
 }
 
 /// `cpgen explain`.

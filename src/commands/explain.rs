@@ -9,13 +9,15 @@ use crate::cli::Explain;
 use crate::model::Values;
 use crate::model::component::COMPONENTS;
 use crate::monitoring::alerts;
+use crate::renamed;
 use crate::rules::rules;
 use crate::values::nearest;
 
 /// Runs `cpgen explain`: shows one key of the values, as `kubectl explain` shows a field, the reason for a rule, or what
 /// to do about an alert.
 pub fn run(args: &Explain, output: &mut Output) -> Result<(), Failure> {
-    let rules: Vec<String> = rules().filter(|rule| Some(rule.name) == args.path.as_deref()).map(described).collect();
+    let is_named = |rule: &Rule| args.path.as_ref().is_some_and(|name| renamed::names_rule(name, rule.name));
+    let rules: Vec<String> = rules().filter(is_named).map(described).collect();
     if !rules.is_empty() {
         output.text = rules.join("\n").into_bytes();
         return Ok(());
@@ -95,6 +97,7 @@ pub fn find<'a>(root: &'a Value, defaults: &'a Value, path: &str) -> Result<Key<
     let mut rest = path.trim_matches('.');
     while !rest.is_empty() {
         let (key, behind) = rest.split_once('.').unwrap_or((rest, ""));
+        let key = renamed::key(&found.path.join("."), key);
         let Some(next) = child(root, found.schema, key) else {
             return Err(unknown(root, &found, key));
         };

@@ -104,7 +104,7 @@ fn check_version(version: &str) -> Result<(), Failure> {
         return Ok(());
     }
     let sentence = format!("`{version}` is not a version of Confluent Platform with ZooKeeper");
-    Err(input::wrong_flag("--upgrade-to", sentence, "write one of the last line, as in 7.9.2".into()))
+    Err(input::wrong_flag("--upgrade-to", sentence, "write one of the last line, as in 7.9.11".into()))
 }
 
 /// Renders the new values. Mistakes are returned as text, because the chart accepts values that Kubernetes or Kafka

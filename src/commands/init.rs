@@ -48,9 +48,9 @@ pub fn run(args: &Init, output: &mut Output) -> Result<(), Failure> {
 /// Returns the preset with the name and the namespace filled in, and with a new cluster id for Kafka.
 fn starter(args: &Init) -> Result<String, Failure> {
     let preset = match args.preset {
-        Preset::Laptop => LAPTOP,
+        Preset::Laptop | Preset::Quickstart => LAPTOP,
         Preset::Production => PRODUCTION,
-        Preset::Enterprise => ENTERPRISE,
+        Preset::Enterprise | Preset::Kraft => ENTERPRISE,
         Preset::Zookeeper => ZOOKEEPER,
     };
     let mut findings = Findings::default();
@@ -61,8 +61,10 @@ fn starter(args: &Init) -> Result<String, Failure> {
         return Err(findings.into());
     }
     let mut text = String::from("# yaml-language-server: $schema=values.schema.json\n");
+    let has_all_components = matches!(args.preset, Preset::Quickstart | Preset::Kraft);
     for line in preset.lines() {
         match line {
+            "  enabled: false" if has_all_components => text.push_str("  enabled: true\n"),
             _ if line.starts_with("# yaml-language-server:") || line.starts_with("namespace:") => {}
             _ if line.starts_with("name:") => {
                 text.push_str(&format!("name: {}\n", text_scalar(&args.name)));

@@ -16,6 +16,10 @@ use crate::values::{Entry, LARGEST_FILE, Map, Node, Sets, Tree, decode, layer, n
 /// The values file of the current folder.
 pub const USUAL_FILE: &str = "values.yaml";
 
+const NO_FILE: &str = "there is no values.yaml in this folder";
+const CREATE_FILE: &str =
+    "create one with `cpgen init`, or name your file with `-f FILE` (`-f -` reads standard input)";
+
 /// Returns the input of a command. If the command line names no values file, it is `values.yaml` of the current folder,
 /// and the command says so. `None` if there is no such file.
 pub fn find(input: &Input, output: &mut Output) -> Option<Input> {
@@ -27,13 +31,25 @@ pub fn find(input: &Input, output: &mut Output) -> Option<Input> {
     Some(found)
 }
 
-/// Like [`find`], for commands that need a values file: the defaults alone are a platform that nobody asked for.
-pub fn require(input: &Input, output: &mut Output) -> Result<Input, Failure> {
-    find(input, output).ok_or_else(|| {
-        let sentence = format!("there is no {USUAL_FILE} in this folder");
-        let fix = "create one with `cpgen init`, or name your file with `-f FILE` (`-f -` reads standard input)";
-        wrong_flag("--values", sentence, fix.to_owned())
+/// Like [`find`], with the defaults if there is no values file. Warns if no flag sets a value either.
+pub fn or_defaults(input: &Input, output: &mut Output) -> Input {
+    find(input, output).unwrap_or_else(|| {
+        if !has_flags(input) {
+            output.messages.push_str(&format!("warning: {NO_FILE}, so the defaults apply; {CREATE_FILE}\n"));
+        }
+        input.clone()
     })
+}
+
+/// True if a flag sets a value.
+pub fn has_flags(input: &Input) -> bool {
+    [&input.set, &input.set_string, &input.set_json, &input.set_file].iter().any(|flags| !flags.is_empty())
+        || [&input.name, &input.namespace, &input.kube_version].iter().any(|flag| flag.is_some())
+}
+
+/// Like [`find`], for commands that need the values of a running platform.
+pub fn require(input: &Input, output: &mut Output) -> Result<Input, Failure> {
+    find(input, output).ok_or_else(|| wrong_flag("--values", NO_FILE.to_owned(), CREATE_FILE.to_owned()))
 }
 
 /// Returns the values from the files and flags of a command line, layered over the built-in defaults.

@@ -10,6 +10,7 @@ use kube_verdict::verdict::{Examined, Status, Verdict};
 use super::values::{self, is_values};
 use super::{Failure, Output, exceptions, files, input};
 use crate::cli::Lint;
+use crate::model::part::version::NEWER_KUBERNETES;
 
 /// Judges the configuration of Kafka in values, manifests and properties files, and reports the findings.
 pub fn run(args: &Lint, output: &mut Output) -> Result<(), Failure> {
@@ -60,7 +61,11 @@ fn sources(args: &Lint, output: &mut Output) -> Result<Vec<Arc<Source>>, Failure
 
 /// Unlike a server, this command is there to find warnings too, so that they count.
 fn strict(mut examined: Examined) -> Examined {
-    examined.outcomes.iter_mut().for_each(|outcome| outcome.status = Status::Invalid);
-    examined.valid = usize::from(examined.outcomes.is_empty());
+    for outcome in &mut examined.outcomes {
+        if outcome.found.iter().any(|found| found.finding.rule != NEWER_KUBERNETES) {
+            outcome.status = Status::Invalid;
+        }
+    }
+    examined.valid = usize::from(examined.outcomes.iter().all(|outcome| outcome.status == Status::Valid));
     examined
 }

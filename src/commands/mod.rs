@@ -1,5 +1,6 @@
 //! The subcommands, one per file, and their common parts: reading values and reporting failures.
 
+mod arguments;
 mod completion;
 mod diff;
 mod exceptions;
@@ -28,10 +29,11 @@ use std::ffi::OsString;
 use std::io::{self, IsTerminal, Write};
 use std::process::ExitCode;
 
-use clap::{CommandFactory, Parser};
+use clap::CommandFactory;
 use kube_verdict::source::{is_hidden, visible};
 
 use crate::cli::{Cli, Colour, Command};
+use crate::model::part::version::newer_kubernetes;
 use crate::terminal::{count, report};
 pub use failure::Failure;
 pub use schema::{commented_defaults, json_schema};
@@ -44,7 +46,7 @@ pub fn main() -> ExitCode {
     if std::env::args_os().any(|argument| argument == "render") {
         render::warm();
     }
-    let cli = match Cli::try_parse_from(one_dash::two_dashes(std::env::args_os())) {
+    let cli = match arguments::parse(&one_dash::two_dashes(std::env::args_os())) {
         Ok(cli) => cli,
         Err(error) if error.use_stderr() => {
             let verb = std::env::args_os().nth(1);
@@ -60,9 +62,9 @@ pub fn main() -> ExitCode {
     let mut output = Output { text: Vec::new(), messages: String::new(), colour, verdict: 0 };
     let result = match cli.command {
         Command::Render(args) => render::run(&args, &mut output),
-        Command::Validate(args) => validate::run(&args, &mut output),
+        Command::Validate(args) => validate::run(&args, &mut output).map(|()| output.note_newer(&args.kube_version)),
         Command::Lint(args) => lint::run(&args, &mut output),
-        Command::Diff(args) => diff::run(&args, &mut output),
+        Command::Diff(args) => diff::run(&args, &mut output).map(|()| output.note_newer(args.kube_version.as_slice())),
         Command::Plan(args) => plan::run(&args, &mut output),
         Command::Import(args) => import::run(&args, &mut output),
         Command::Show(args) => show::run(&args, &mut output),
@@ -129,6 +131,15 @@ impl Output {
     /// True if a report has colours. It goes to standard output, so this must be a terminal.
     fn colours(&self) -> bool {
         self.colour && io::stdout().is_terminal()
+    }
+
+    /// Adds a note for each version or range of `--kube-version` that is newer than the schemas, unless a finding says so.
+    fn note_newer(&mut self, versions: &[String]) {
+        for sentence in versions.iter().filter_map(|range| newer_kubernetes(range.rsplit("..").next()?)) {
+            if !self.messages.contains(&sentence) {
+                self.messages.push_str(&format!("note: {sentence}\n"));
+            }
+        }
     }
 
     /// Adds findings that did not stop the run.

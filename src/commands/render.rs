@@ -33,7 +33,7 @@ pub fn run(args: &Render, output: &mut Output) -> Result<(), Failure> {
         return fleet::run(args, folder, &templates, output);
     }
     let mut findings = Findings::default();
-    let input = input::require(&args.input, output)?;
+    let input = input::or_defaults(&args.input, output);
     let tree = input::tree(&input, &mut findings)?;
     let (platform, checked) = judged(&tree, &input, &templates, &exceptions::read(&args.exceptions)?, &mut findings)?;
     let checked = with_kustomization(only(checked, &args.show_only)?, args)?;

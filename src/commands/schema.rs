@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use crate::model::Values;
 use crate::model::component::COMPONENTS;
+use crate::renamed;
 use crate::values::text_scalar;
 
 /// The title of the JSON Schema.
@@ -14,6 +15,7 @@ pub fn json_schema() -> String {
     let mut schema = raw();
     loosen(&mut schema);
     offer_properties(&mut schema);
+    allow_earlier_keys(&mut schema);
     if let Value::Object(map) = &mut schema {
         map.insert("title".into(), TITLE.into());
         // Such keys hold anchors.
@@ -41,6 +43,16 @@ fn offer_properties(schema: &mut Value) {
             config["allOf"] = json!([{ "$ref": format!("#/definitions/{name}") }]);
             schema["definitions"][&name] = json!({ "properties": properties });
         }
+    }
+}
+
+/// Adds the earlier names of keys as patterns, so that editors accept them and do not offer them.
+fn allow_earlier_keys(schema: &mut Value) {
+    for (path, old, new) in renamed::KEYS {
+        let section = path.split('.').try_fold(&*schema, |section, key| child(schema, section, key));
+        let Some(title) = section.and_then(|section| definition(schema, resolved(schema, section))) else { continue };
+        let section = &mut schema["definitions"][title];
+        section["patternProperties"][format!("^{old}$")] = section["properties"][new].clone();
     }
 }
 

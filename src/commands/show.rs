@@ -20,13 +20,11 @@ use crate::values::{Entry, Map, Node, Tree, nearest, read, write};
 /// Runs `cpgen show`.
 pub fn run(args: &Show, output: &mut Output) -> Result<(), Failure> {
     let text = match args {
-        Show::Values { path, input, origin, defaults } => {
-            let input = if *defaults {
-                None
-            } else {
-                input::find(input, output).or_else(|| has_flags(input).then(|| input.clone()))
-            };
-            values(input.as_ref(), path.as_deref(), *origin)?
+        Show::Values { path, origin, defaults: true, .. } => values(None, path.as_deref(), *origin)?,
+        Show::Values { path, input, origin, .. } => {
+            let (path, input) = key_or_name(path.as_deref(), input, output);
+            let input = input::find(&input, output).or_else(|| input::has_flags(&input).then_some(input));
+            values(input.as_ref(), path, *origin)?
         }
         Show::Endpoints { input, json } => endpoints(input, *json, output)?,
         Show::Images { input } => images(input, output)?,
@@ -42,10 +40,16 @@ pub fn run(args: &Show, output: &mut Output) -> Result<(), Failure> {
     Ok(())
 }
 
-/// True if a flag sets a value.
-fn has_flags(input: &Input) -> bool {
-    [&input.set, &input.set_string, &input.set_json, &input.set_file].iter().any(|flags| !flags.is_empty())
-        || [&input.name, &input.namespace, &input.kube_version].iter().any(|flag| flag.is_some())
+/// Returns the key to show and the input. A word that is no key is the name of the platform: `cpgen show values demo`.
+fn key_or_name<'a>(word: Option<&'a str>, input: &Input, output: &mut Output) -> (Option<&'a str>, Input) {
+    let Node::Map(keys) = &crate::model::defaults().node else { return (word, input.clone()) };
+    let is_name =
+        |word: &&str| input.name.is_none() && !keys.contains_key(*word) && !word.is_empty() && !word.contains('.');
+    let Some(name) = word.filter(is_name) else { return (word, input.clone()) };
+    let near = nearest(name, keys.keys().map(String::as_str)).map(|key| format!("; for the key, write `{key}`"));
+    let near = near.unwrap_or_default();
+    output.messages.push_str(&format!("note: `{name}` is not a key, so it is the name of the platform{near}\n"));
+    (None, Input { name: Some(name.to_owned()), ..input.clone() })
 }
 
 /// Returns the values of `input`, or the commented defaults if there is none. With a `path`, only the value there.
@@ -84,7 +88,7 @@ fn only(mut tree: Tree, path: &[String]) -> Option<Tree> {
 
 /// Returns the platform that a command line describes.
 fn platform(input: &Input, output: &mut Output, findings: &mut Findings) -> Result<Platform, Failure> {
-    let input = input::require(input, output)?;
+    let input = input::or_defaults(input, output);
     input::platform(&input::tree(&input, findings)?, &input, &exceptions::read(&[])?, findings)
 }
 
@@ -171,7 +175,7 @@ fn diagram(input: &Input, format: DiagramFormat, output: &mut Output) -> Result<
 
 /// Returns the objects of a platform with monitoring.
 fn monitored(input: &Input, output: &mut Output) -> Result<Checked, Failure> {
-    let mut input = input::require(input, output)?;
+    let mut input = input::or_defaults(input, output);
     input.set.push("monitoring.enabled=true".to_owned());
     Ok(objects(&input, output)?.1)
 }

@@ -13,6 +13,8 @@ pub use kustomization::kustomization;
 pub use name::name;
 pub use stream::stream;
 
+pub use crate::moved::in_emit::*;
+
 /// The beginning of the comment above every YAML object.
 const SOURCE: &str = "# Source: cpgen/";
 

@@ -8,6 +8,8 @@ use kube_verdict::verdict::{Found, Status, Verdict};
 
 use crate::terminal;
 
+pub use crate::moved::in_report::*;
+
 /// The output formats of `cpgen validate`.
 #[derive(Clone, Copy, Debug, PartialEq, ValueEnum)]
 pub enum ReportFormat {

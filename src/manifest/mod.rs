@@ -18,3 +18,4 @@ pub use object::Object;
 pub use order::sort;
 pub use patch::Patch;
 
+pub use crate::moved::in_manifest::*;

@@ -17,3 +17,6 @@ pub use platform::{PlacedPatch, Platform, resolve};
 pub use section::*;
 pub use shared_defaults::{NOT_INHERITED, apply_shared_defaults};
 pub use values::{FORMATS, Values, defaults};
+pub use wiring::cluster_id;
+
+pub use crate::moved::in_model::*;

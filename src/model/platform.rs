@@ -5,6 +5,7 @@ use serde::{Serialize, Serializer};
 
 use super::component::COMPONENTS;
 use super::component::kraft::{Kraft, Quorum};
+use super::part::version::{NEWER_KUBERNETES, newer_kubernetes};
 use super::resolved::{Context, Instance, License, TemplateObject, check_naming, check_reference, protect};
 use super::section::*;
 use super::values::Values;
@@ -142,6 +143,10 @@ fn refuse_reserved(tree: &Tree, findings: &mut Findings) {
 
 fn check_versions(context: &Context, findings: &mut Findings) {
     let values = context.values;
+    if let Some(sentence) = newer_kubernetes(&values.kubernetes.version.0) {
+        let fix = "upgrade cpgen if patches or templates use fields that are new in this version";
+        context.warning(findings, NEWER_KUBERNETES, &["kubernetes", "version"], sentence, fix);
+    }
     let kafka = context.version(&values.kafka.version);
     match context.facts.metadata {
         metadata if metadata.has_zookeeper() && !kafka.has_zookeeper() => {

@@ -40,7 +40,7 @@ impl Default for Kubernetes {
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct PlatformSection {
-    /// Version of Confluent Platform for all components, such as `8.3.0`. The available features depend on it.
+    /// Version of Confluent Platform for all components, such as `8.3.2`. The available features depend on it.
     pub version: PlatformVersion,
     /// Images of brokers, controllers and Connect. The enterprise edition needs a license after 30 days.
     pub edition: Edition,

@@ -1,6 +1,7 @@
 use kube_verdict::source::{Findings, Place};
 
 use super::component::{COMPONENTS, kafka, monitoring, provisioning};
+use crate::renamed;
 use crate::values::{Entry, Map, Node, Tree, join, layer, onto};
 
 /// Keys that an additional cluster does not inherit from its component's section, because they must differ between
@@ -11,6 +12,7 @@ pub const NOT_INHERITED: &[&str] = &["clusters", "groupId", "serviceId", "mode",
 /// every component, and the user's values. Each entry of `clusters` starts from its component's section. With
 /// `external.kafka` there are no brokers, and if no component has a section, there are none at all.
 pub fn apply_shared_defaults(mut defaults: Tree, mut user: Tree, findings: &mut Findings) -> Tree {
+    renamed::update_keys(&mut user, findings);
     let mut shared = section(&user, "defaults");
     // Unknown keys are reported in the section itself, and not for every component.
     if let (Node::Map(map), Some(known)) = (&mut shared.node, defaults.get(&["defaults"])) {

@@ -154,7 +154,7 @@ fn controllers(values: &Values) -> Option<Controllers> {
 
 /// Returns Kafka's cluster id: the one in the values, or else 16 bytes derived from the namespace and name, so that
 /// every render gives the same id.
-fn cluster_id(values: &Values) -> String {
+pub fn cluster_id(values: &Values) -> String {
     let own = &values.kraft.cluster_id.0;
     if !own.is_empty() {
         return own.clone();

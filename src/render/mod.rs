@@ -17,6 +17,7 @@ use tera::{Context, Tera, Value};
 
 use crate::model::Platform;
 use crate::model::resolved::TemplateObject;
+use crate::renamed;
 pub use engine::parse;
 pub use rendered::Rendered;
 pub use templates::{TemplateError, Templates};
@@ -106,7 +107,13 @@ fn with_files<'a>(object: &'a TemplateObject, templates: &Templates) -> Result<C
         return Ok(Cow::Borrowed(object));
     }
     let mut whole = object.clone();
-    for (name, path) in &object.files {
+    let mut files: Vec<(&str, &str)> = object.files.iter().map(|(name, path)| (name.as_str(), path.as_str())).collect();
+    for (path, beside) in renamed::FILES {
+        if templates.text(path).is_some() && files.iter().any(|(_, other)| other == beside) {
+            files.push((path.rsplit('/').next().unwrap_or(path), path));
+        }
+    }
+    for (name, path) in files {
         let missing = || tera::Error::message(format!("there is no file `{path}` for `{name}` of {}", object.name));
         let (field, content) = match templates.text(path) {
             Some(text) => ("data", text.to_owned()),

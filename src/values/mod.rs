@@ -35,3 +35,5 @@ pub use path::{join, quoted};
 pub use read::{FormatCheck, FormatError, Formats, read};
 pub use set::{Sets, set};
 pub use tree::{Entry, Map, Node, Tree};
+
+pub use crate::moved::in_values::*;

@@ -59,6 +59,12 @@ fn names(line: Line) -> Result<Vec<String>> {
     }
     all.push(RELEASED.to_string());
     all.retain(|name| (line == Line::V7) == name.contains(":7."));
+    // Presets name the newest patch release. Cases and pages also use that of the client.
+    let (minor, client) = (format!(":{}.", line.platform()), line.client_image());
+    let tag = client.rsplit(':').next().unwrap_or_default();
+    let retagged: Vec<_> =
+        all.iter().filter_map(|name| Some(format!("{}:{tag}", name.split_once(&minor)?.0))).collect();
+    all.extend(retagged);
     all.sort();
     all.dedup();
     if all.is_empty() {

@@ -17,6 +17,7 @@ use crate::check::Checked;
 pub struct Spool(Mutex<File>);
 
 /// The files of one platform whose texts are in a [`Spool`].
+#[derive(Default)]
 pub struct Spooled {
     /// The paths of the files, relative to the directory of the platform.
     paths: Vec<String>,
@@ -133,7 +134,7 @@ impl<'a> Fleet<'a> {
     }
 
     /// Writes the list of platforms. With `prune`, removes the files of those that are gone, and returns their paths.
-    fn finish(&self, prune: bool) -> Result<Vec<String>, DirectoryError> {
+    pub(crate) fn finish(&self, prune: bool) -> Result<Vec<String>, DirectoryError> {
         let mut listed: BTreeSet<String> = self.platforms.keys().cloned().collect();
         let mut removed = Vec::new();
         if !prune {

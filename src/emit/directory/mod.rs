@@ -21,6 +21,8 @@ use super::source_line;
 use crate::check::Checked;
 use crate::manifest::Object;
 
+pub use crate::moved::in_directory::*;
+
 /// The result of writing a directory: the paths of its files, relative to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Written {

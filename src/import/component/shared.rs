@@ -161,7 +161,7 @@ pub fn notes(release: &Release, draft: &Draft, report: &mut Report) {
     if minor(version) < (7, 9) {
         report.notes.push(format!(
             "Confluent Platform {version} is rendered as the newer ones are, but below 7.9 nothing was proven on real \
-             pods; `--upgrade-to 7.9.2` takes the last line with ZooKeeper"
+             pods; `--upgrade-to 7.9.11` takes the last line with ZooKeeper"
         ));
     }
     if draft.get(&["name"]).and_then(serde_json::Value::as_str) != Some(release.name.as_str()) {

@@ -12,6 +12,8 @@ use serde_json::Value;
 use super::manifests::what_lacks;
 use super::{Manifests, Object};
 
+pub use crate::moved::in_patch::*;
+
 /// A change to all objects that match `kind`, `name` and `component`. Without these fields, it changes every object.
 #[derive(Clone, Debug, Default)]
 pub struct Patch {

@@ -100,7 +100,7 @@ pub fn tag(text: &str) -> Result<(), FormatError> {
     }
     Err(FormatError {
         sentence: format!("`{}` is not the tag of an image", excerpt(text)),
-        fix: "use at most 128 of a-z, A-Z, 0-9, `_`, `.` and `-`, as in 8.3.0; a digest goes into `digest`".into(),
+        fix: "use at most 128 of a-z, A-Z, 0-9, `_`, `.` and `-`, as in 8.3.2; a digest goes into `digest`".into(),
     })
 }
 

@@ -21,3 +21,5 @@ pub mod tls;
 pub mod version;
 pub mod volume;
 pub mod workload;
+
+pub use crate::moved::in_part::*;

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::values::FormatError;
 
-/// A version of Confluent Platform: `7.9.2`.
+/// A version of Confluent Platform: `7.9.11`.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 pub struct PlatformVersion(
     #[schemars(regex(pattern = r"^[678]\.[0-9]{1,2}\.[0-9]{1,3}(-[0-9A-Za-z.-]+)?$"))] pub String,
@@ -83,7 +83,7 @@ pub fn platform_version(text: &str) -> Result<(), FormatError> {
         }),
         None => Err(FormatError {
             sentence: format!("`{}` is not a version of Confluent Platform", excerpt(text)),
-            fix: "write all three numbers, as in 7.9.2".into(),
+            fix: "write all three numbers, as in 7.9.11".into(),
         }),
     }
 }
@@ -94,13 +94,13 @@ pub struct KubernetesVersion(#[schemars(regex(pattern = pattern()))] pub String)
 
 /// Returns the pattern of a supported version, for editors.
 fn pattern() -> String {
-    let minors: Vec<String> = Minor::all().map(|minor| minor.number().to_string()).collect();
-    format!(r"^v?1\.({})(\.[0-9]+)?$", minors.join("|"))
+    let (tens, ones) = (Minor::oldest().number() / 10, Minor::oldest().number() % 10);
+    format!(r"^v?1\.({tens}[{ones}-9]|[{}-9][0-9]|[1-9][0-9]{{2}})(\.[0-9]+)?$", tens + 1)
 }
 
 impl KubernetesVersion {
-    /// Returns the minor version. It is the newest one if the text is malformed, which [`kubernetes_version`] has
-    /// already reported.
+    /// Returns the minor version. It is the newest known one if the version is newer, or if the text is malformed, which
+    /// [`kubernetes_version`] has already reported.
     pub fn minor(&self) -> Minor {
         kubernetes_minor(&self.0).and_then(Minor::of).unwrap_or(Minor::newest())
     }
@@ -121,13 +121,12 @@ fn kubernetes_minor(text: &str) -> Option<u32> {
 /// Checks a [`KubernetesVersion`]: `1.34`, `v1.34`, `1.34.2` and `v1.34.2-gke.100` are valid.
 pub fn kubernetes_version(text: &str) -> Result<(), FormatError> {
     match kubernetes_minor(text) {
-        Some(minor) if Minor::of(minor).is_some() => Ok(()),
-        Some(minor) => {
+        Some(minor) if minor >= Minor::oldest().number() => Ok(()),
+        Some(_) => {
             let (oldest, newest) = (Minor::oldest(), Minor::newest());
-            let nearest = if minor < oldest.number() { oldest } else { newest };
             Err(FormatError {
                 sentence: format!("cpgen does not know Kubernetes {}", excerpt(text)),
-                fix: format!("take one from {oldest} to {newest}; {nearest} is the nearest"),
+                fix: format!("take one from {oldest} to {newest}; {oldest} is the nearest"),
             })
         }
         None => Err(FormatError {
@@ -135,4 +134,14 @@ pub fn kubernetes_version(text: &str) -> Result<(), FormatError> {
             fix: "write it as in 1.34".into(),
         }),
     }
+}
+
+/// The rule for a version of Kubernetes that is newer than the built-in schemas. It fails no command.
+pub(crate) const NEWER_KUBERNETES: &str = "newer-kubernetes";
+
+/// Returns the note for a version of Kubernetes that is newer than the built-in schemas.
+pub(crate) fn newer_kubernetes(text: &str) -> Option<String> {
+    let newest = Minor::newest();
+    let minor = kubernetes_minor(text).filter(|minor| *minor > newest.number())?;
+    Some(format!("Kubernetes 1.{minor} is judged as {newest}, the newest version that this cpgen knows"))
 }

@@ -54,3 +54,5 @@ pub use security::{Identity, Security, Tls, check_mechanisms};
 pub use service::{expose, fields as service_fields, port as service_port};
 pub use telemetry::{telemetry, telemetry_secrets};
 pub use topics::{default_min_isr, default_replicas, enterprise, replication, topic_defaults};
+
+pub use crate::moved::in_resolved::*;

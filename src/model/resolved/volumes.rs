@@ -44,8 +44,8 @@ pub struct Volumes {
     pub mounts: Vec<Value>,
     /// `volumeClaimTemplates` of the StatefulSet.
     pub claims: Vec<Claim>,
-    /// The labels that all claims have.
-    #[serde(skip)]
+    /// The labels that all claims have. Templates of users read them.
+    #[serde(rename = "claimLabels")]
     pub claim_labels: IndexMap<String, String>,
 }
 

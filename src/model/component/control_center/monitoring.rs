@@ -12,9 +12,9 @@ pub const ALERTMANAGER_PORT: u32 = 9093;
 const DATA: &str = "/var/lib/confluent/control-center";
 
 /// Copies cpgen's configuration, and the recording rules from the image, which belong to this version of Control
-/// Center.
-const SHARE: &str =
-    "cp /etc/cpgen/monitoring/*.yml /etc/confluent-control-center/recording_rules-generated.yml /mnt/config/";
+/// Center. Recording rules among the user's templates replace them.
+const SHARE: &str = "cp /etc/confluent-control-center/recording_rules-generated.yml /mnt/config/ && \
+                     cp -f /etc/cpgen/monitoring/*.yml /mnt/config/";
 
 /// Adds Prometheus and Alertmanager to Control Center's pod. They share a folder with Control Center, which rewrites
 /// their configuration files while it runs.

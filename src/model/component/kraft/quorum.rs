@@ -84,7 +84,7 @@ fn check(context: &Context, findings: &mut Findings) {
     let version = context.version(&own.version);
     if !version.has_joining_controllers() {
         let sentence = format!("controllers of {} cannot join a quorum by themselves", version.0);
-        let fix = "remove it, or take version 8.2 or later";
+        let fix = "remove it, or take version 8.2.1 or later";
         context.error(findings, RULE, &["kraft", "quorum"], sentence, fix);
     }
     if !own.format_guard.enabled {

@@ -1,0 +1,31 @@
+//! Parses the command line.
+
+use std::ffi::OsString;
+
+use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
+use clap::{CommandFactory, FromArgMatches, Parser};
+
+use crate::cli::Cli;
+use crate::renamed;
+
+/// Parses `arguments`. The name of the platform may stand alone, as in `cpgen render demo`.
+pub(super) fn parse(arguments: &[OsString]) -> Result<Cli, Error> {
+    // A word with a dot or a slash is a file that lacks its `-f`.
+    let is_name = |word: &str| !word.starts_with('-') && !word.contains(['.', '/']);
+    let first = match Cli::try_parse_from(arguments) {
+        Err(error) if unexpected(&error).is_some_and(is_name) => error,
+        parsed => return parsed,
+    };
+    match renamed::with_name_argument(Cli::command()).try_get_matches_from(arguments) {
+        Ok(matches) => Cli::from_arg_matches(&matches),
+        Err(second) if unexpected(&second).is_some_and(|word| word == "--name" || is_name(word)) => Err(first),
+        Err(second) => Err(second),
+    }
+}
+
+fn unexpected(error: &Error) -> Option<&str> {
+    match (error.kind(), error.get(ContextKind::InvalidArg)) {
+        (ErrorKind::UnknownArgument, Some(ContextValue::String(word))) => Some(word),
+        _ => None,
+    }
+}

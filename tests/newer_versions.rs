@@ -1,0 +1,46 @@
+//! Versions that are newer than cpgen block nobody.
+
+use kube_verdict::Minor;
+
+use crate::support::binary::Folder;
+
+#[test]
+fn a_newer_kubernetes_is_judged_as_the_newest_with_one_note() {
+    let (newest, next) = (Minor::newest().to_string(), format!("1.{}", Minor::newest().number() + 1));
+    let folder = Folder::with(&[("v.yaml", "name: a\n"), ("bad.yaml", "{ apiVersion: v1, kind: Pod, spek: {} }")]);
+    folder.write("m.yaml", "{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }");
+    for (line, code) in [
+        ("render --kube-version VERSION", 0),
+        ("render --set kubernetes.version=vVERSION.1-gke.100", 0),
+        ("show images --kube-version VERSION", 0),
+        ("lint -f v.yaml --kube-version VERSION", 0),
+        ("validate m.yaml --kube-version 1.34..VERSION", 0),
+        ("validate bad.yaml --kube-version VERSION", 1),
+        ("diff m.yaml m.yaml --kube-version VERSION", 0),
+        ("diff v.yaml v.yaml --kube-version VERSION", 0),
+    ] {
+        let run = |version| folder.run(&line.replace("VERSION", version).split(' ').collect::<Vec<_>>());
+        let (known, newer) = (run(&newest), run(&next));
+        let said = format!("{}{}", newer.stderr, newer.stdout);
+        assert_eq!((known.code, newer.code, known.stderr.as_str()), (code, code, ""), "{line}: {said}");
+        assert_eq!(said.matches(&format!("Kubernetes {next} is judged as {newest}")).count(), 1, "{line}: {said}");
+        // The findings of `lint` are its output.
+        assert!(line.starts_with("lint") || known.stdout == newer.stdout, "{line}");
+    }
+}
+
+#[test]
+fn presets_pin_a_current_patch_release_and_the_default_stays() {
+    let folder = Folder::new();
+    let images = |values: &str| folder.feed(&["show", "images", "-f", "-"], values.as_bytes()).stdout;
+    assert!(images("name: a").contains("cp-kafka:8.3.0\n"));
+    assert!(images("platform: { version: 8.9.1 }").contains("cp-kafka:8.9.1\n"));
+    for (preset, image) in [
+        ("laptop", "cp-kafka:8.3.2"),
+        ("production", "cp-kafka:8.3.2"),
+        ("enterprise", "cp-server:8.3.2"),
+        ("zookeeper", "cp-zookeeper:7.9.11"),
+    ] {
+        assert!(images(&folder.run(&["init", "--preset", preset, "-o", "-"]).stdout).contains(image), "{preset}");
+    }
+}
