@@ -27,6 +27,7 @@ mod plan;
 mod pods;
 mod policies;
 mod provisioning;
+mod releases;
 mod renamed;
 mod reports;
 mod repositories;

@@ -1,0 +1,1 @@
+groups: [{ name: own-recording-rules, rules: [] }]

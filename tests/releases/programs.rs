@@ -1,0 +1,7 @@
+//! The releases, oldest first, each with a program that uses its library.
+
+#[path = "b263353/program.rs"]
+mod b263353;
+
+#[path = "e6a9441/program.rs"]
+mod e6a9441;
