@@ -10,14 +10,25 @@ use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use rayon::prelude::*;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::go;
 use crate::support::platform::{Objects, named, profiles};
 use crate::workload::case::Case;
 use crate::workload::{kafka, own, security, shared};
 
-trials![servers_take_what_profiles_give_them, servers_take_what_every_setting_gives_them];
+trials![
+    servers_take_what_profiles_give_them,
+    servers_take_what_every_setting_gives_them,
+    servers_open_their_trust_stores
+];
+
+fn servers_open_their_trust_stores() {
+    let https = json!({ "tls": { "secret": "http", "password": { "secret": "store", "key": "password" } } });
+    let kafka = json!({ "listeners": { "internal": { "tls": { "secret": "kafka" } } } });
+    let values = json!({ "kafka": kafka, "schemaRegistry": https, "restProxy": https, "ksql": https });
+    assert_eq!(complaints(&pods(&Objects::of(&values))), [""; 0]);
+}
 
 fn servers_take_what_profiles_give_them() {
     let profiles: Vec<String> = profiles().iter().map(|name| format!("values/{name}.yaml")).collect();
@@ -125,15 +136,16 @@ impl Pod {
         for (name, text) in &self.files {
             let file = folder.join("etc").join(name);
             fs::create_dir_all(file.parent().expect("a folder")).expect("the folder is made");
-            let text = if name.ends_with(".sh") { &moved(text) } else { text };
-            fs::write(file, text).expect("the file is written");
+            let text = if name.ends_with(".sh") { &moved(text, folder) } else { text };
+            let content = if name.contains("/truststore.jks/") { TRUSTSTORE } else { text.as_bytes() };
+            fs::write(file, content).expect("the file is written");
         }
         let live = ["brokers", "controllers", "quorum", "zookeeper"].map(|name| format!("etc/live/{name}"));
         for name in live.iter().map(String::as_str).chain(["tmp/pid"]) {
             fs::create_dir_all(folder.join(name).parent().expect("a folder")).expect("the folder is made");
             fs::write(folder.join(name), "").expect("the file is written");
         }
-        let script = moved(&self.files["config/start.sh"]);
+        let script = moved(&self.files["config/start.sh"], folder);
         let (begin, last) = script.trim_end().rsplit_once('\n').expect("a script has lines");
         let mut words = last.split(' ');
         assert_eq!(words.next(), Some("exec"), "{last}");
@@ -146,9 +158,14 @@ impl Pod {
     }
 }
 
-/// Returns the script with the pod's paths relative to the current folder.
-fn moved(script: &str) -> String {
-    script.replace("/etc/cpgen", "etc").replace("/tmp/", "tmp/").replace("/var/lib/", "var/")
+/// A JKS file without entries. Its password is `secret`, like the value of all other keys.
+const TRUSTSTORE: &[u8] = b"\xfe\xed\xfe\xed\0\0\0\x02\0\0\0\0\
+    \x80\xcf\x05\xe7\x75\x4e\x9c\x65\xa3\x17\x4c\x14\xee\x39\x84\x15\x6a\x70\xf8\x5c";
+
+/// Returns the script with the pod's paths below `folder`, whose own path may contain `/tmp/`.
+fn moved(script: &str, folder: &Path) -> String {
+    let marked = script.replace("/etc/cpgen", "\0/etc").replace("/tmp/", "\0/tmp/").replace("/var/lib/", "\0/var/");
+    marked.replace('\0', &folder.display().to_string())
 }
 
 /// Returns for each pod the errors of its server and the unknown properties.

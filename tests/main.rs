@@ -38,6 +38,7 @@ mod schema_of_values;
 mod schemas;
 mod scripts;
 mod sections;
+mod server_properties;
 mod set_flags;
 mod statements;
 mod support;

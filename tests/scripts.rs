@@ -57,6 +57,12 @@ impl Pod {
         command
     }
 
+    /// Puts a bash script on the `PATH`.
+    fn program(&self, name: &str, script: &str) {
+        self.0.write(&format!("bin/{name}"), format!("#!/bin/bash\n{script}\n"));
+        Command::new("chmod").args(["-R", "+x", "bin"]).current_dir(&self.0.0).status().unwrap();
+    }
+
     /// Runs a line of bash after loading the functions that all start scripts share, and returns its output.
     fn say(&self, line: &str, env: &[(&str, &str)]) -> String {
         let line = format!("set -eu; . etc/config/functions.sh; {line}");
@@ -580,4 +586,27 @@ fn a_migration_waits_until_the_disks_are_checked() {
         String::from_utf8(job.stdout).unwrap(),
         "waiting:\nthe disks cannot be checked: no memory\nmigration-check is complete\n"
     );
+}
+
+#[test]
+fn ksqldb_gets_a_trust_store_with_the_empty_password() {
+    const WITH_PASSWORD: &[u8] = b"\xfe\xed\xfe\xed\0\0\0\x02\0\0\0\0\
+    \x80\xcf\x05\xe7\x75\x4e\x9c\x65\xa3\x17\x4c\x14\xee\x39\x84\x15\x6a\x70\xf8\x5c";
+    const WITHOUT: &[u8] = b"\xfe\xed\xfe\xed\0\0\0\x02\0\0\0\0\
+    \x57\xbe\xbc\x27\x62\xa2\x1d\x70\xff\xf2\x18\xdd\x59\x68\x01\x1f\xfe\x42\x3a\x69";
+    let pod = Pod::new();
+    let (root, store) = (pod.0.0.canonicalize().unwrap(), "etc/secrets/tls/truststore.jks/ssl.truststore.location");
+    pod.0.write(store, WITH_PASSWORD);
+    pod.0.write("etc/config/default-ca-clients", "ksql.streams.\n");
+    pod.program("java", "");
+    for (options, default) in
+        [("", root.join("lib/security/cacerts")), ("-Djavax.net.ssl.trustStore=/own", "/own".into())]
+    {
+        let found = entries(&pod.say("bash ksql/truststore.sh", &[("KSQL_OPTS", options)]));
+        assert_eq!(fs::read(&found[0].1).unwrap(), WITHOUT);
+        assert_eq!(found[1], ("ksql.streams.ssl.truststore.location".into(), default.display().to_string()));
+    }
+    pod.0.write(store, b"\x30\x82 PKCS 12");
+    let output = pod.bash(&["ksql/truststore.sh"], &[]).output().unwrap();
+    assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains("-storetype JKS"));
 }

@@ -50,7 +50,7 @@ platform: { edition: enterprise }
 ",
     "
 schemaRegistry: { networkPolicy: { enabled: true } }
-ksql: { networkPolicy: { enabled: true } }
+ksql: { networkPolicy: { enabled: true }, tls: { secret: s, password: { secret: p, key: k } } }
 kafka:
   networkPolicy: { enabled: true }
   listeners:

@@ -5,6 +5,7 @@ set -eu
 . /etc/cpgen/config/functions.sh
 
 configure ksql-server.properties
+[ ! -e "$config/truststore.sh" ] || bash "$config/truststore.sh" >>/tmp/ksql-server.properties
 for file in /etc/cpgen/connect-login/*/*/*; do
   [ -f "$file" ] || continue
   login=$(<"$file") # name:password

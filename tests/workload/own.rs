@@ -200,6 +200,13 @@ fn http() -> Vec<Case> {
         })
         .on(&["connect"])
         .main_only(),
+        case("ksqlDB has users", users(json!({ "clients": "other" })), |i| {
+            i.objects.of_kind("Job").any(|job| job.to_string().contains("u/other"))
+        })
+        .with(json!({ "queries": { "inline": "CREATE STREAM b AS SELECT * FROM a;" } }))
+        .on(&["ksql"])
+        .main_only(),
+        refused("REST Proxy has no clients", users(json!({ "clients": "other" })), "unknown-key").on(&["restProxy"]),
         case("ksqlDB has TLS", tls(), |i| trusts(i, "controlCenter", "confluent.controlcenter.ksql.ksql."))
             .on(&["ksql"])
             .main_only(),

@@ -60,6 +60,13 @@ const DERIVED: &[(&str, &str)] = &[
 fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     let own = &context.values.rest_proxy;
     let registry = context.facts.schema_registry.as_ref();
+    let (workload, http) = (own.workload(), HttpSecurity::new(&own.tls, &own.authentication));
+    let mut secrets = registry.map(|one| one.secrets("schema.registry.", "schema.registry.")).unwrap_or_default();
+    secrets.extend(http.truststore_password(&workload));
+    if own.authentication.as_ref().is_some_and(|users| users.clients.is_some()) {
+        let path = [COMPONENT.key, "authentication", "clients"];
+        context.error(findings, "unknown-key", &path, "no component is a client of REST Proxy", "remove it");
+    }
     let server = RestServer {
         component: &COMPONENT,
         role: "proxy",
@@ -68,11 +75,11 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         port: PORT,
         ready_path: "/v3/clusters",
         derived: DERIVED,
-        http: HttpSecurity::new(&own.tls, &own.authentication),
-        secrets: registry.map(|one| one.secrets("schema.registry.", "schema.registry.")).unwrap_or_default(),
+        http,
+        secrets,
         files,
     };
-    let mut instances = server.resolve(context, &own.workload(), &own.expose, findings);
+    let mut instances = server.resolve(context, &workload, &own.expose, findings);
     for instance in &mut instances {
         autoscale(context, &[COMPONENT.key], &own.autoscaling, instance, findings);
     }

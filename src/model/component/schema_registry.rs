@@ -60,6 +60,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     if own.enabled {
         refuse_state(context, COMPONENT.title, topic, findings);
     }
+    let (workload, http) = (own.workload(), HttpSecurity::new(&own.tls, &own.authentication));
     let server = RestServer {
         component: &COMPONENT,
         role: "registry",
@@ -68,11 +69,11 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         port: PORT,
         ready_path: "/subjects",
         derived: DERIVED,
-        http: HttpSecurity::new(&own.tls, &own.authentication),
-        secrets: Vec::new(),
+        http,
+        secrets: http.truststore_password(&workload).into_iter().collect(),
         files,
     };
-    server.resolve(context, &own.workload(), &own.expose, findings)
+    server.resolve(context, &workload, &own.expose, findings)
 }
 
 fn files(context: &Context, kafka: &Kafka, workload: &Workload) -> Files {

@@ -11,7 +11,7 @@ pub struct HttpTls {
     /// Secret with `keystore.jks`, the certificate of the server and its key, and `truststore.jks`, the CA that the
     /// platform's other components trust.
     pub secret: String,
-    /// The password of `keystore.jks`.
+    /// The password of `keystore.jks` and `truststore.jks`.
     pub password: SecretKey,
 }
 
@@ -23,11 +23,13 @@ pub struct HttpUsers {
     pub secret: String,
     /// Key with all users, each on a line of its own: `app: PASSWORD`.
     pub users: String,
+    /// ksqlDB only: key with the credentials of the Job that runs `queries`, as `app:PASSWORD`.
+    pub clients: Option<String>,
 }
 
 impl Default for HttpUsers {
     fn default() -> HttpUsers {
-        HttpUsers { secret: String::new(), users: "users".into() }
+        HttpUsers { secret: String::new(), users: "users".into(), clients: None }
     }
 }
 

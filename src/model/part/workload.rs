@@ -139,3 +139,10 @@ impl Default for Rollout {
 }
 
 shared_settings! { workload_struct! {} }
+
+impl Workload {
+    /// True if `config` or `configFromSecrets` has this property.
+    pub(crate) fn sets(&self, property: &str) -> bool {
+        self.config.contains_key(property) || self.config_from_secrets.contains_key(property)
+    }
+}

@@ -5,6 +5,7 @@ use super::{Context, Files, Handler, Instance, Properties, check_reference};
 use crate::model::part::http::{HttpLogins, HttpTls, HttpUsers};
 use crate::model::part::secret::SecretKey;
 use crate::model::part::version::PlatformVersion;
+use crate::model::part::workload::Workload;
 
 /// An HTTP server, as the other components see it.
 #[derive(Clone, Debug, Default)]
@@ -60,7 +61,7 @@ pub struct Logins<'a> {
 
 impl<'a> From<&'a HttpUsers> for Logins<'a> {
     fn from(own: &'a HttpUsers) -> Logins<'a> {
-        Logins { secret: &own.secret, users: &own.users, clients: None }
+        Logins { secret: &own.secret, users: &own.users, clients: own.clients.as_deref() }
     }
 }
 
@@ -124,6 +125,13 @@ impl<'a> HttpSecurity<'a> {
             properties.set("sni.host.check.enabled", false);
         }
         self.login(properties);
+    }
+
+    /// Returns the trust store password of Schema Registry and REST Proxy. Without it they check the store against the
+    /// empty password, and do not start. `None` if the user names another trust store.
+    pub(crate) fn truststore_password(&self, workload: &Workload) -> Option<(String, SecretKey)> {
+        let tls = self.tls.filter(|_| !workload.sets("ssl.truststore.location"))?;
+        Some(("ssl.truststore.password".into(), tls.password.clone()))
     }
 
     /// Adds the JAAS configuration, which tells the server where its users are.

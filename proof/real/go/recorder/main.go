@@ -147,6 +147,8 @@ func (c component) examine(all tables, file, java string) (record, error) {
 			report.Complaints = append(report.Complaints, fmt.Sprintf("%s: %v", c.listeners, err))
 		}
 		report.Listens = bound
+	} else if sql, err := os.ReadFile(given[c.headless]); err == nil {
+		report.Complaints = append(report.Complaints, headlessComplaints(string(sql))...)
 	}
 	return report, nil
 }

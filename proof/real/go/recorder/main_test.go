@@ -104,7 +104,7 @@ func TestTheExporterNeedsItsRules(t *testing.T) {
 }
 
 func TestKsqlWithAFileOfQueriesHasNoHttpServer(t *testing.T) {
-	queries := file(t, "queries.sql", "")
+	queries := file(t, "queries.sql", "CREATE STREAM b AS SELECT * FROM a;")
 	text := "bootstrap.servers=a:9092\nlisteners=http://0.0.0.0:8088\nksql.queries.file=" + queries + "\n"
 	report := examined(t, "ksql-server-start", text)
 	if len(report.Complaints) != 0 || len(report.Listens) != 0 {

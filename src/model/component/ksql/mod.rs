@@ -3,6 +3,7 @@
 mod properties;
 mod script;
 mod settings;
+mod truststore;
 
 pub use settings::{Ksql, Mode, Queries};
 
@@ -81,6 +82,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
             context.error(findings, "shared-service-id", &path, sentence, "give each KSQL cluster its own serviceId");
         }
         check_queries(context, own, &section, findings);
+        check_job_credentials(context, own, &section, findings);
         instances.push(instance(context, own, cluster, section, &service, kafka, findings));
     }
     instances
@@ -114,6 +116,16 @@ fn check_queries(context: &Context, own: &Ksql, section: &[&str], findings: &mut
         let sentence = "the Job that runs the queries of interactive KSQL reads no ConfigMap of yours";
         let fix = "write them into queries.inline, or name their file in queries.file";
         context.error(findings, "interactive-queries", &path, sentence, fix);
+    }
+}
+
+/// Warns of statements that the Job cannot run, because the server answers it with 401.
+fn check_job_credentials(context: &Context, own: &Ksql, section: &[&str], findings: &mut Findings) {
+    let has_job = own.mode == Mode::Interactive && own.queries.text().is_some();
+    if has_job && own.authentication.as_ref().is_some_and(|users| users.clients.is_none()) {
+        let sentence = "no statement of `queries` runs, because the Job has no credentials for ksqlDB";
+        let fix = "add a key with `NAME:PASSWORD` to the Secret, and name it here: `clients: clients`";
+        context.warning(findings, "ksql-credentials", &[section, &["authentication"]].concat(), sentence, fix);
     }
 }
 
@@ -193,6 +205,9 @@ fn instance<'a>(
         check_stores(context, &plan.section, http, kafka, findings);
     }
     properties::add_logins(context, own, &mut instance);
+    if !headless && own.tls.is_some() {
+        truststore::add(context, &workload, kafka, &mut config);
+    }
     instance.pod_management = own.rollout.pod_management;
     refuse_claims(context, template, &plan.section, &[("state", &own.storage.state)], findings);
     instance.storage.disk("state", "/var/lib/kafka-streams", &own.storage.state);

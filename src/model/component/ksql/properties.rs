@@ -4,7 +4,7 @@ use super::{COMPONENT, Ksql, Mode, PORT};
 use crate::model::resolved::{Context, HttpSecurity, Instance, Kafka, Properties};
 
 /// The prefix of the properties for Schema Registry.
-const REGISTRY: &str = "ksql.schema.registry.";
+pub(super) const REGISTRY: &str = "ksql.schema.registry.";
 
 /// Adds the logins and key stores for Schema Registry and Connect, which are in Secrets.
 pub fn add_logins(context: &Context, own: &Ksql, instance: &mut Instance) {
