@@ -199,3 +199,11 @@ fn settings_of_the_pod_are_checked() {
         assert!(run.messages.contains(&format!("error[{rule}]")), "{rule}: {}", run.messages);
     }
 }
+
+#[test]
+fn dashboards_of_two_namespaces_are_two_files() {
+    for namespace in ["test", "prod"] {
+        let objects = Objects::of(&json!({ "namespace": namespace, "monitoring": { "enabled": true } }));
+        assert_ne!(objects.file("cp-dashboard-kafka", &format!("{namespace}_cp-kafka.json")), "");
+    }
+}

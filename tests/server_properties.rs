@@ -55,3 +55,10 @@ fn the_job_authenticates_to_ksqldb() {
     let proxy = json!({ "restProxy": { "authentication": values["ksql"]["authentication"] } });
     assert!(refused(&proxy).contains("no component is a client of REST Proxy"));
 }
+
+#[test]
+fn queries_of_ksqldb_8_report_to_jmx() {
+    let objects = Objects::of(&json!({ "ksql": { "config": { "metric.reporters": "com.example.Own" } } }));
+    let line = "\nksql.streams.metric.reporters=com.example.Own,org.apache.kafka.common.metrics.JmxReporter\n";
+    assert!(objects.file("cp-ksql-config", "ksql-server.properties").contains(line));
+}

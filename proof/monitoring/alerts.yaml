@@ -128,8 +128,16 @@ SchemaRegistryNoLeader:
   silent: { 'kafka_schema_registry_master_slave_role{pod="orders-schema-registry-7c9d-x2x5p"}': 1x20 }
 KsqlQueryFailed:
   after: 10
-  fires: { 'ksql_ksql_engine_query_stats_error_queries{pod="orders-ksql-0"}': 1x20 }
-  silent: { 'ksql_ksql_engine_query_stats_error_queries{pod="orders-ksql-0"}': "0x20" }
+  # The source topic is gone: the query restarts again and again, and never reaches the state ERROR.
+  fires:
+    'ksql_ksql_engine_query_stats_error_queries{pod="orders-ksql-0"}': "0x20"
+    'ksql_ksql_metrics_ksql_queries_error_status{pod="orders-ksql-0",ksql_query="a",status="USER"}': 1x6 stale
+    'ksql_ksql_metrics_ksql_queries_query_restart{pod="orders-ksql-0",ksql_query="a"}': 1 2 3x4 4x13
+  # One error that passes.
+  silent:
+    'ksql_ksql_engine_query_stats_error_queries{pod="orders-ksql-0"}': "0x20"
+    'ksql_ksql_metrics_ksql_queries_error_status{pod="orders-ksql-0",ksql_query="a",status="NO_ERROR"}': 1x20
+    'ksql_ksql_metrics_ksql_queries_query_restart{pod="orders-ksql-0",ksql_query="a"}': 0 1x19
 KafkaProbeFails:
   after: 10
   fires: { 'kminion_end_to_end_messages_received_total{pod="orders-monitoring-7d4b9-x2x5p",partition_id="0"}': 0+60x3 180x20 }

@@ -50,7 +50,9 @@ pub fn resolve(context: &Context, instances: &[Instance], findings: &mut Finding
     for dashboard in dashboards() {
         let Some(json) = dashboard.json(&title, &scope, &own.alerts.thresholds) else { continue };
         let mut data = Map::new();
-        data.insert(format!("{name}-{}.json", dashboard.name), format!("{json:#}\n").into());
+        // Grafana's sidecar writes the keys of all namespaces into one folder.
+        let key = format!("{}-{}.json", title.replace('/', "_"), dashboard.name);
+        data.insert(key, format!("{json:#}\n").into());
         let fields = [("data", data.into()), ("binaryData", Value::Null)];
         let name = format!("{name}-dashboard-{}", dashboard.name);
         let mut object = object(context, DASHBOARD, name, &own.dashboards.labels, fields);

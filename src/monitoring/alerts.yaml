@@ -178,8 +178,13 @@
 - alert: KsqlQueryFailed
   severity: critical
   for: 5m
-  expr: max(ksql_ksql_engine_query_stats_error_queries{KSQL}) > 0
-  summary: "{{ $value }} queries of ksqlDB stopped with an error."
+  # A query that fails is restarted, at most 15 minutes apart, and stays RUNNING. Each restart resets its error status.
+  expr: >-
+    count(count by (ksql_query) (ksql_ksql_metrics_ksql_queries_error_status{KSQL,status!="NO_ERROR"}
+    or changes(ksql_ksql_metrics_ksql_queries_query_restart{KSQL}[1h]) > 2
+    and changes(ksql_ksql_metrics_ksql_queries_query_restart{KSQL}[20m]) > 0))
+    or max(ksql_ksql_engine_query_stats_error_queries{KSQL}) > 0
+  summary: "{{ $value }} queries of ksqlDB fail."
 
 - alert: KafkaProbeFails
   severity: critical

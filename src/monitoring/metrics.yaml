@@ -222,6 +222,12 @@
     ksql_ksql_engine_query_stats_error_queries:
       bean: io.confluent.ksql.metrics:type=_confluent-ksql-engine-query-stats
       means: Queries that stopped with an error
+    ksql_ksql_metrics_ksql_queries_error_status:
+      bean: io.confluent.ksql.metrics:type=ksql-queries
+      means: 1 for each query. The label `status` is the kind of its error, or `NO_ERROR`
+    ksql_ksql_metrics_ksql_queries_query_restart:
+      bean: io.confluent.ksql.metrics:type=ksql-queries
+      means: Restarts of a query after an error
     ksql_ksql_engine_query_stats_messages_consumed_per_sec:
       bean: io.confluent.ksql.metrics:type=_confluent-ksql-engine-query-stats
       means: Messages per second that queries read

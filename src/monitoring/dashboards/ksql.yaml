@@ -2,7 +2,13 @@ title: ksqlDB
 component: KSQL
 panels:
   - row: Do the queries run?
-  - { stat: Failed queries, expr: "max(ksql_ksql_engine_query_stats_error_queries{KSQL})", steps: { 0: green, 1: red } }
+  - stat: Failed queries
+    expr: >-
+      count(count by (ksql_query) (ksql_ksql_metrics_ksql_queries_error_status{KSQL,status!="NO_ERROR"}
+      or changes(ksql_ksql_metrics_ksql_queries_query_restart{KSQL}[1h]) > 2
+      and changes(ksql_ksql_metrics_ksql_queries_query_restart{KSQL}[20m]) > 0))
+      or max(ksql_ksql_engine_query_stats_error_queries{KSQL})
+    steps: { 0: green, 1: red }
   - { stat: Running queries, expr: "max(ksql_ksql_engine_query_stats_running_queries{KSQL})" }
   - row: Do they keep up?
   # The name of a query is part of the names of its consumers.

@@ -18,7 +18,13 @@ panels:
       sum(kafka_connect_connect_worker_metrics_connector_failed_task_count{CONNECT})
       or 0 * sum(kafka_connect_connect_worker_metrics_task_count{CONNECT})
     steps: { 0: green, 1: red }
-  - { stat: Failed ksqlDB queries, expr: "max(ksql_ksql_engine_query_stats_error_queries{KSQL})", steps: { 0: green, 1: red } }
+  - stat: Failed ksqlDB queries
+    expr: >-
+      count(count by (ksql_query) (ksql_ksql_metrics_ksql_queries_error_status{KSQL,status!="NO_ERROR"}
+      or changes(ksql_ksql_metrics_ksql_queries_query_restart{KSQL}[1h]) > 2
+      and changes(ksql_ksql_metrics_ksql_queries_query_restart{KSQL}[20m]) > 0))
+      or max(ksql_ksql_engine_query_stats_error_queries{KSQL})
+    steps: { 0: green, 1: red }
   - row: Which pods are missing?
   - { each: true, stat: Missing pods, expr: "REPLICAS - (count(process_start_time_seconds{PODS}) or vector(0))", steps: { 0: green, 1: red } }
   - row: What do clients do?

@@ -42,6 +42,13 @@ pub fn server(context: &Context, own: &Ksql, service: &str, kafka: &Kafka) -> Pr
         .set("ksql.streams.shutdown.timeout.ms", 10000)
         // The daily report to Confluent.
         .set("confluent.support.metrics.enable", false);
+    // ksqlDB sets reporters for its queries, and Kafka 4 no longer adds JMX to them: there would be no consumer lag.
+    if context.version(&own.version).minor() >= (8, 0) {
+        const JMX: &str = "org.apache.kafka.common.metrics.JmxReporter";
+        let inherited = own.config.get("metric.reporters").map_or("", String::as_str).split(',').map(str::trim);
+        let reporters: Vec<&str> = inherited.filter(|class| !["", JMX].contains(class)).chain([JMX]).collect();
+        properties.set("ksql.streams.metric.reporters", reporters.join(","));
+    }
     kafka.security.properties(COMPONENT.client_prefixes, &mut properties);
     if let Some(registry) = &context.facts.schema_registry {
         properties.set("ksql.schema.registry.url", &registry.url);
