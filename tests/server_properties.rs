@@ -62,3 +62,82 @@ fn queries_of_ksqldb_8_report_to_jmx() {
     let line = "\nksql.streams.metric.reporters=com.example.Own,org.apache.kafka.common.metrics.JmxReporter\n";
     assert!(objects.file("cp-ksql-config", "ksql-server.properties").contains(line));
 }
+
+fn controller_file(values: &Value) -> String {
+    Objects::of(values).file("cp-kraft-config", "controller.properties").to_owned()
+}
+
+#[test]
+fn controllers_get_the_properties_that_they_enforce() {
+    let values = json!({
+        "kafka": {
+            "config": {
+                "delete.topic.enable": false,
+                "auto.leader.rebalance.enable": false,
+                "group.consumer.max.session.timeout.ms": 90000,
+                "group.consumer.assignors": "com.example.Assignor",
+                "log.retention.hours": 720,
+            },
+            "configFromSecrets": { "delegation.token.secret.key": { "secret": "tokens", "key": "key" } },
+        },
+        "kraft": { "config": { "auto.leader.rebalance.enable": true } },
+    });
+    let file = controller_file(&values);
+    for line in ["delete.topic.enable=false", "auto.leader.rebalance.enable=true", "max.session.timeout.ms=90000"] {
+        assert!(file.contains(line), "{line}: {file}");
+    }
+    assert!(!file.contains("com.example") && !file.contains("log.retention"), "{file}");
+    assert!(mounts(&Objects::of(&values), "cp-kraft", "tokens/key/delegation.token.secret.key"));
+}
+
+#[test]
+fn controllers_accept_tiered_topics() {
+    let mut values = json!({ "topics": { "audit": { "config": { "remote.storage.enable": true } } } });
+    assert!(warnings(&values).contains("warning[tiered-topic]"));
+    values["kafka"] = json!({ "config": {
+        "remote.log.storage.system.enable": true,
+        "remote.log.storage.manager.class.name": "com.example.Tier",
+        "log.retention.hours": 720,
+    } });
+    assert!(!warnings(&values).contains("warning["));
+    assert!(controller_file(&values).ends_with("remote.log.storage.system.enable=true\nlog.retention.hours=720\n"));
+}
+
+#[test]
+fn what_controllers_cannot_inherit_is_a_warning() {
+    let provided = json!({
+        "delegation.token.secret.key": "${env:EXAMPLE}",
+        "config.providers": "env",
+        "config.providers.env.class": "org.apache.kafka.common.config.provider.EnvVarConfigProvider",
+    });
+    for config in [json!({ "alter.config.policy.class.name": "com.EXAMPLE.Policy" }), provided] {
+        let values = json!({ "kafka": { "config": config } });
+        assert!(warnings(&values).contains("warning[controller-property]"), "{values}");
+        assert!(!controller_file(&values).contains("EXAMPLE"), "{values}");
+    }
+    let external = json!({
+        "kafka": { "config": { "delete.topic.enable": false } },
+        "kraft": { "enabled": false, "clusterId": "eojffXEiJXlsuG6QB6v77w" },
+        "external": { "kraft": { "voters": "100@controller.example.com:9093" } },
+    });
+    assert!(warnings(&external).contains("set it on the external controllers too"));
+}
+
+#[test]
+fn nodes_have_what_a_migration_needs() {
+    let objects = Objects::of(&json!({
+        "platform": { "version": "7.9.2", "edition": "enterprise", "metadata": "migration-copy" },
+        "kraft": { "clusterId": "eojffXEiJXlsuG6QB6v77w" },
+        "kafka": {
+            "listeners": { "replication": { "tls": { "secret": "tls" } } },
+            "config": { "ssl.endpoint.identification.algorithm": "" },
+            "configFromSecrets": { "password.encoder.secret": { "secret": "encoder", "key": "key" } },
+        },
+    }));
+    for (map, file) in [("cp-kafka-config", "server.properties"), ("cp-kraft-config", "controller.properties")] {
+        for line in ["confluent.cluster.link.metadata.topic.enable=true", "ssl.endpoint.identification.algorithm="] {
+            assert!(objects.file(map, file).lines().any(|own| own == line), "{file} lacks {line}");
+        }
+    }
+    assert!(mounts(&objects, "cp-kraft", "encoder/key/password.encoder.secret"));
+}

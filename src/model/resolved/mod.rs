@@ -53,6 +53,7 @@ pub use secret_files::SecretFiles;
 pub use security::{Identity, Security, Tls, check_mechanisms};
 pub use service::{expose, fields as service_fields, port as service_port};
 pub use telemetry::{telemetry, telemetry_secrets};
+pub(crate) use topics::{TIERED_STORAGE, check_tiered, enable_migration, has_tiered_storage};
 pub use topics::{default_min_isr, default_replicas, enterprise, replication, topic_defaults};
 
 pub use crate::moved::in_resolved::*;

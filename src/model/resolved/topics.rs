@@ -1,4 +1,33 @@
-use super::{Context, Properties};
+use indexmap::IndexMap;
+use kube_verdict::source::Findings;
+
+use super::{Context, MIGRATION, Properties};
+
+/// The property that turns tiered storage on.
+pub(crate) const TIERED_STORAGE: &str = "remote.log.storage.system.enable";
+
+/// True unless it is certain that the platform's brokers have no tiered storage.
+pub(crate) fn has_tiered_storage(context: &Context) -> bool {
+    let kafka = &context.values.kafka;
+    kafka.config.get(TIERED_STORAGE).is_some_and(|value| !value.trim().eq_ignore_ascii_case("false"))
+        || kafka.config_from_secrets.contains_key(TIERED_STORAGE)
+}
+
+/// Warns of a tiered topic at `path` on brokers without tiered storage.
+pub(crate) fn check_tiered(
+    context: &Context,
+    path: &[&str],
+    config: &IndexMap<String, String>,
+    findings: &mut Findings,
+) {
+    const TIERED: &str = "remote.storage.enable";
+    let is_tiered = config.get(TIERED).is_some_and(|value| value.trim().eq_ignore_ascii_case("true"));
+    if is_tiered && context.values.kafka.enabled && !has_tiered_storage(context) {
+        let sentence = "Kafka refuses this topic, because the brokers have no tiered storage";
+        let fix = format!("remove it, or set `{TIERED_STORAGE}` and a storage plugin in kafka.config");
+        context.warning(findings, "tiered-topic", &[path, &["config", TIERED]].concat(), sentence, fix);
+    }
+}
 
 /// Sets the topic defaults. Controllers need them as well as brokers, because in KRaft the controllers place new
 /// replicas.
@@ -61,5 +90,14 @@ pub fn enterprise(context: &Context, properties: &mut Properties) {
         ] {
             properties.set(topic, kafka.replication());
         }
+    }
+}
+
+/// Lets a broker or controller take part in a migration to KRaft. `cp-server` exits in this mode unless it keeps cluster
+/// links in a topic.
+pub(crate) fn enable_migration(context: &Context, properties: &mut Properties) {
+    properties.set(MIGRATION, true);
+    if context.is_enterprise() {
+        properties.set("confluent.cluster.link.metadata.topic.enable", true);
     }
 }

@@ -146,7 +146,8 @@ fn remote<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     const CLASS: &str = "remote.log.storage.manager.class.name";
     let is_wrong =
         process.get(ENABLED).is_some_and(|text| text.eq_ignore_ascii_case("true")) && process.get(CLASS).is_none();
-    is_wrong.then(|| {
+    // Controllers need the switch to accept tiered topics, and load no plugin.
+    (is_wrong && process.is_broker()).then(|| {
         let sentence = "nothing says where old segments are stored";
         process.stops(
             "remote-storage",

@@ -6,8 +6,8 @@ use super::security;
 use super::settings::Broker;
 use crate::model::component::derived::instead;
 use crate::model::resolved::{
-    Authorizer, CONTROLLER_LISTENER, Context, Facts, Files, Instance, MIGRATION, Properties, authorize, check_config,
-    replication, telemetry, topic_defaults,
+    Authorizer, CONTROLLER_LISTENER, Context, Facts, Files, Instance, Properties, authorize, check_config,
+    enable_migration, replication, telemetry, topic_defaults,
 };
 
 /// Returns `server.properties`, which is the same for all brokers.
@@ -29,7 +29,7 @@ pub fn server(context: &Context, listeners: &Listeners) -> Properties {
             .set("controller.listener.names", CONTROLLER_LISTENER);
     }
     if metadata.is_in_both() {
-        properties.set(MIGRATION, true);
+        enable_migration(context, &mut properties);
     }
     let disks: Vec<String> = own.storage.keys().map(|name| format!("/var/lib/kafka/{name}/logs")).collect();
     let (bound, differs) = listeners.bound();

@@ -114,7 +114,11 @@ pub fn of_peers(own: &Kafka) -> Peers {
     peers.properties.set("inter.broker.listener.name", shown).set("listener.security.protocol.map", protocols);
     listener_properties(own, name, listener, &mut peers.properties);
     peers.secrets = listener_secrets(own, name, listener);
-    let is_theirs = |property: &str| property.starts_with(&prefix) || property.starts_with("zookeeper.");
+    // A listener inherits `ssl.*`. The encoder decrypts the passwords of dynamic configurations in ZooKeeper.
+    let is_theirs = |property: &str| {
+        [prefix.as_str(), "zookeeper.", "password.encoder."].iter().any(|start| property.starts_with(start))
+            || listener.tls.is_some() && property.starts_with("ssl.")
+    };
     for (property, value) in own.config.iter().filter(|(property, _)| is_theirs(property)) {
         peers.properties.set(property, value);
     }

@@ -1,5 +1,6 @@
 //! KRaft controllers: Confluent Platform from 7.9 on.
 
+mod inherited;
 mod migration;
 mod quorum;
 mod step;
@@ -25,7 +26,7 @@ use crate::model::part::version::PlatformVersion;
 use crate::model::part::workload::{NetworkPolicySettings, PodManagement, Rollout, Workload};
 use crate::model::resolved::{
     ANONYMOUS, AUTHORIZED, Audience, Authorizer, CONTROLLER_LISTENER, Context, Controllers, Endpoint, Files, Handler,
-    Instance, InstancePlan, Java, MIGRATION, NamedPort, Properties, STATEFUL_SET, authorize, enterprise, env,
+    Instance, InstancePlan, Java, NamedPort, Properties, STATEFUL_SET, authorize, enable_migration, enterprise, env,
     telemetry, telemetry_secrets, topic_defaults,
 };
 use crate::model::section::Metadata;
@@ -150,6 +151,9 @@ const AUTHORIZER: &str = "authorizer.class.name";
 fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     let own = &context.values.kraft;
     let mut all: Vec<Instance> = migration::job(context, findings).into_iter().collect();
+    if context.values.kafka.enabled && context.facts.controllers.is_some() {
+        inherited::check(context, findings);
+    }
     if let Some(controllers) = &context.facts.controllers
         && own.enabled
         && context.wants_quorum("kraft")
@@ -182,11 +186,12 @@ fn controller(context: &Context, controllers: &Controllers, findings: &mut Findi
     if context.values.kafka.authorization.is_some() {
         refuse_derived(context, &plan, AUTHORIZED, findings);
     }
-    let brokers = &context.values.kafka.config;
-    if brokers.contains_key(AUTHORIZER) && !own.config.contains_key(AUTHORIZER) {
+    let brokers = &context.values.kafka;
+    if brokers.workload().sets(AUTHORIZER) && !workload.sets(AUTHORIZER) {
+        let section = if brokers.config.contains_key(AUTHORIZER) { "config" } else { "configFromSecrets" };
         let sentence = "nobody can create ACLs, because the controllers have no authorizer";
         let fix = "remove it and set kafka.authorization, which controllers follow too";
-        context.warning(findings, "authorizer-on-brokers-only", &["kafka", "config", AUTHORIZER], sentence, fix);
+        context.warning(findings, "authorizer-on-brokers-only", &["kafka", section, AUTHORIZER], sentence, fix);
     }
     if own.rollout.pod_management == PodManagement::OrderedReady && own.replicas.0 > 1 {
         let path = ["kraft", "rollout", "podManagement"];
@@ -196,6 +201,7 @@ fn controller(context: &Context, controllers: &Controllers, findings: &mut Findi
     let is_dynamic = own.quorum.is_dynamic();
     let mut instance = Instance::new(context, &plan);
     instance.secrets.extend(telemetry_secrets(context));
+    instance.secrets.extend(inherited::secrets(context));
     instance.secrets.extend(context.facts.peers.secrets.iter().cloned());
     if context.facts.metadata == Metadata::MigrationBack {
         instance.replicas = 0;
@@ -269,7 +275,8 @@ fn properties(
         properties.set("controller.quorum.auto.join.enable", true);
     }
     if let Some(ensemble) = context.facts.ensemble.as_ref().filter(|_| context.facts.metadata.is_copied()) {
-        properties.set(MIGRATION, true).set("zookeeper.connect", &ensemble.connect);
+        enable_migration(context, &mut properties);
+        properties.set("zookeeper.connect", &ensemble.connect);
         properties.extend(&context.facts.peers.properties);
     }
     // Controllers place the replicas of new topics, so topic defaults have no effect if only brokers have them.
@@ -278,6 +285,7 @@ fn properties(
     telemetry(context, &mut properties);
     // Controllers have no logins: they see brokers as anonymous.
     authorize(context, Authorizer::Kraft, &[ANONYMOUS], &mut properties);
+    inherited::properties(context, &mut properties);
     properties.overlay(config);
     properties
 }

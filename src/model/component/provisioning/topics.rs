@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 use super::super::derived::refuse_state;
 use super::Scope;
 use crate::model::part::format::Count;
-use crate::model::resolved::{Context, Kafka, check_config, default_min_isr, default_replicas, of_kafka};
+use crate::model::resolved::{Context, Kafka, check_config, check_tiered, default_min_isr, default_replicas, of_kafka};
 
 /// A topic.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
@@ -86,6 +86,7 @@ pub fn check(context: &Context, scopes: &[Scope], kafka: &Kafka, findings: &mut 
             context.error(findings, "topic-name", &path, sentence, "use either dots or underscores in all names");
         }
         check_config(context, Server::Topic, &version, &path, &topic.config, findings);
+        check_tiered(context, &path, &topic.config, findings);
     }
 }
 
