@@ -141,3 +141,14 @@ fn nodes_have_what_a_migration_needs() {
     }
     assert!(mounts(&objects, "cp-kraft", "encoder/key/password.encoder.secret"));
 }
+
+#[test]
+fn sasl_sessions_end() {
+    let file = |values: &Value| Objects::of(values).file("cp-kafka-config", "server.properties").to_owned();
+    assert!(!file(&json!({})).contains("reauth"));
+    let listener = json!({ "port": 9094, "authentication": { "scramSha512": {} } });
+    let mut values = json!({ "kafka": { "listeners": { "apps": listener } } });
+    assert!(file(&values).contains("\nconnections.max.reauth.ms=600000\n"));
+    values["kafka"]["config"] = json!({ "connections.max.reauth.ms": 0 });
+    assert!(file(&values).contains("\nconnections.max.reauth.ms=0\n"));
+}

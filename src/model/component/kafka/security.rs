@@ -15,6 +15,9 @@ use crate::model::resolved::{
 /// The first Confluent Platform whose Kafka (2.7) reads certificates as PEM (KIP-651).
 const PEM: (u32, u32) = (6, 1);
 
+/// How long a SASL session lasts (KIP-368). By Kafka's default it outlives its password for ever.
+const REAUTHENTICATION_MS: u32 = 600_000;
+
 /// The login module of brokers for SCRAM. It lists no users, because Kafka stores them.
 const SCRAM: &str = "org.apache.kafka.common.security.scram.ScramLoginModule required;";
 
@@ -65,6 +68,9 @@ fn jaas(name: &str, mechanism: Mechanism) -> String {
 pub fn properties(own: &Kafka, properties: &mut Properties) {
     for (name, listener) in &own.listeners {
         listener_properties(own, name, listener, properties);
+    }
+    if own.listeners.values().any(|listener| listener.authentication.is_some()) {
+        properties.set("connections.max.reauth.ms", REAUTHENTICATION_MS);
     }
 }
 
