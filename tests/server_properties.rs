@@ -152,3 +152,36 @@ fn sasl_sessions_end() {
     values["kafka"]["config"] = json!({ "connections.max.reauth.ms": 0 });
     assert!(file(&values).contains("\nconnections.max.reauth.ms=0\n"));
 }
+
+/// Returns the `spec` of the sample Certificate for a Secret.
+fn certificate(values: &Value, secret: &str) -> Value {
+    let run = cpgen(&["show", "requirements", "-o", "yaml", "-f", "-"], &values.to_string());
+    let mut samples = run.text.split("---\n").map(|text| serde_yaml::from_str::<Value>(text).unwrap());
+    samples.find(|sample| sample["spec"]["secretName"] == secret).expect(&run.messages)["spec"].clone()
+}
+
+#[test]
+fn the_sample_certificate_lets_brokers_in() {
+    for (users, field, expected) in [
+        (["admin", "CN=brokers"], "commonName", "brokers"),
+        (["admin", "CN=brokers,O=shop"], "literalSubject", "CN=brokers,O=shop"),
+        (["CN=admin", "CN=brokers"], "commonName", "CHANGE-ME"),
+    ] {
+        let listeners = json!({
+            "replication": { "tls": { "secret": "tls", "clientAuth": "required" } },
+            "internal": { "tls": { "secret": "tls" }, "authentication": { "plain": { "secret": "users" } } },
+        });
+        let values = json!({ "kafka": { "listeners": listeners, "authorization": { "superUsers": users } } });
+        let spec = certificate(&values, "tls");
+        assert_eq!(spec[field], expected);
+        assert_eq!(spec["usages"], json!(["digital signature", "key encipherment", "server auth", "client auth"]));
+    }
+}
+
+#[test]
+fn the_sample_certificate_of_connect_has_localhost_and_its_own_password() {
+    let other = json!({ "tls": { "secret": "other", "password": { "secret": "a", "key": "b" } } });
+    let spec = certificate(&json!({ "connect": https(), "schemaRegistry": other }), "http");
+    assert!(spec["dnsNames"].as_array().unwrap().contains(&json!("localhost")));
+    assert_eq!(spec["keystores"]["jks"]["passwordSecretRef"]["name"], "store");
+}

@@ -4,13 +4,17 @@ use serde_json::{Map, Value, json};
 use super::requirements::{DEFAULT, PULL_KEY, Requirement, host};
 use crate::check::Checked;
 use crate::model::Platform;
-use crate::model::resolved::Audience;
+use crate::model::part::secret::SecretKey;
+use crate::model::resolved::{Audience, is_subject};
 
 /// The text that people have to replace.
 const CHANGE: &str = "CHANGE-ME";
 
 /// The keys of a Secret with a certificate.
 const TLS: [&str; 3] = ["tls.crt", "tls.key", "ca.crt"];
+
+/// The usages of a certificate for both ends of mTLS.
+const MUTUAL: [&str; 4] = ["digital signature", "key encipherment", "server auth", "client auth"];
 
 /// Returns a manifest for every requirement that can be one, to be copied and completed.
 pub fn samples(requirements: &[Requirement], platform: &Platform, checked: &Checked) -> String {
@@ -62,13 +66,33 @@ impl Samples<'_> {
                     "# cert-manager creates the Secret from this. Without cert-manager, create it from files:\n\
                      # kubectl create secret generic {name}{files}\n"
                 );
-                ("cert-manager.io/v1", json!({ "spec": self.certificate(requirement) }))
+                let mut spec = self.certificate(requirement);
+                if let Some(subject) = self.broker_subject(name) {
+                    comment.push_str("# Brokers authenticate with it. With ACLs, its subject must be a super user.\n");
+                    match subject.strip_prefix("CN=").filter(|name| !name.contains([',', '\\'])) {
+                        Some(name) => spec["commonName"] = json!(name),
+                        None => spec["literalSubject"] = json!(subject),
+                    }
+                    spec["usages"] = json!(MUTUAL);
+                } else if spec.get("dnsNames").is_some() && self.is_client_certificate(name) {
+                    spec["commonName"] = json!(name);
+                    spec["usages"] = json!(MUTUAL);
+                }
+                ("cert-manager.io/v1", json!({ "spec": spec }))
             }
             "Secret" if requirement.keys.contains_key(PULL_KEY) => {
                 let login = json!({ "auths": { CHANGE: { "username": CHANGE, "password": CHANGE } } }).to_string();
                 ("v1", json!({ "type": "kubernetes.io/dockerconfigjson", "stringData": { PULL_KEY: login } }))
             }
-            "Secret" => ("v1", json!({ "stringData": data(requirement, |property| self.secret(property)) })),
+            "Secret" => {
+                // The Job reads its HTTP credentials as a file, not as a property.
+                let has_users = requirement.keys.values().any(|property| property == "users");
+                let sample = |property: &str| match property {
+                    "" if has_users => self.secret("basic.auth.user.info"),
+                    _ => self.secret(property),
+                };
+                ("v1", json!({ "stringData": data(requirement, sample) }))
+            }
             _ => return None,
         };
         let kind = if api_version.starts_with("cert-manager") { "Certificate" } else { requirement.kind };
@@ -94,6 +118,9 @@ impl Samples<'_> {
         let mut names: Vec<String> = Vec::new();
         let is_user = |folder: &str| requirement.used_by.split(", ").any(|user| user == folder || user == "all");
         for instance in self.platform.instances.iter().filter(|instance| is_user(&instance.folder)) {
+            // Connect answers 400 for a host that its certificate lacks, as through `kubectl port-forward`.
+            let keystore = instance.secrets.get("listeners.https.ssl.keystore.location");
+            names.extend(keystore.filter(|at| at.secret == requirement.name).map(|_| "localhost".to_owned()));
             for endpoint in &instance.endpoints {
                 let host = host(&endpoint.address);
                 // Clients connect to single pods of a StatefulSet.
@@ -111,7 +138,7 @@ impl Samples<'_> {
             "privateKey": { "encoding": "PKCS8" },
         });
         if requirement.keys.contains_key("keystore.jks") {
-            let password = self.password().unwrap_or((CHANGE, CHANGE));
+            let password = self.password(&requirement.name).unwrap_or((CHANGE, CHANGE));
             let at = json!({ "name": password.0, "key": password.1 });
             spec["keystores"] = json!({ "jks": { "create": true, "passwordSecretRef": at } });
         }
@@ -124,8 +151,49 @@ impl Samples<'_> {
         spec
     }
 
-    /// Returns the Secret and its key with the password of key stores.
-    fn password(&self) -> Option<(&str, &str)> {
+    /// Returns the subject of the certificate in `secret`, if brokers show it to each other as clients.
+    fn broker_subject(&self, secret: &str) -> Option<String> {
+        let mut objects = self.checked.objects().iter().filter(|object| object.component() == "kafka");
+        let file = objects.find_map(|object| object.value["data"]["server.properties"].as_str())?;
+        let entries = kafka_verdict::properties::read(file);
+        let get = |name: &str| entries.iter().rfind(|entry| entry.name == name).map(|entry| entry.value.as_str());
+        let prefix = format!("listener.name.{}.ssl.", get("inter.broker.listener.name")?.to_lowercase());
+        let is_theirs = self.properties(secret).any(|property| *property == format!("{prefix}keystore.key"));
+        if !is_theirs || get(&format!("{prefix}client.auth"))? == "none" {
+            return None;
+        }
+        let users = get("super.users").map(|all| all.split(';').filter_map(|user| user.strip_prefix("User:")));
+        let subjects: Option<Vec<&str>> = users.map(|users| users.filter(|user| is_subject(user)).collect());
+        Some(match subjects.as_deref() {
+            None => format!("CN={secret}"),
+            Some([only]) => (*only).to_owned(),
+            // The values do not say which of the super users the brokers are.
+            Some(_) => format!("CN={CHANGE}"),
+        })
+    }
+
+    /// True if a component shows the certificate in `secret` to brokers.
+    fn is_client_certificate(&self, secret: &str) -> bool {
+        self.properties(secret).any(|name| name.ends_with("ssl.keystore.key") && !name.starts_with("listener.name."))
+    }
+
+    /// Returns the derived properties whose values are in `secret`.
+    fn properties(&self, secret: &str) -> impl Iterator<Item = &String> {
+        let all = self.platform.instances.iter().flat_map(|instance| &instance.secrets);
+        all.filter(move |(_, at)| at.secret == secret).map(|(property, _)| property)
+    }
+
+    /// Returns the Secret and its key with the password of the key store in `secret`.
+    fn password(&self, secret: &str) -> Option<(&str, &str)> {
+        let own: Option<&SecretKey> = self.platform.instances.iter().find_map(|instance| {
+            let mut stores = instance.secrets.iter().filter(|(_, at)| at.secret == secret);
+            let prefix = stores.find_map(|(property, _)| property.strip_suffix("keystore.location"))?;
+            instance.secrets.get(&format!("{prefix}keystore.password"))
+        });
+        if let Some(at) = own {
+            return Some((&at.secret, &at.key));
+        }
+        // A key store from `configFromSecrets`.
         self.requirements.iter().find_map(|requirement| {
             let mut keys = requirement.keys.iter();
             let (key, _) = keys.find(|(_, property)| property.ends_with("ssl.keystore.password"))?;
