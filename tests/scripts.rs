@@ -415,6 +415,7 @@ fn a_feature_is_raised_once() {
         pod.0.write("etc/config/stage", format!("{stage}\n"));
         pod.0.write("features", features("0", "3.9-IV0"));
         pod.0.write("raised", raised);
+        pod.program("sleep", "");
         pod.0.write(
             "bin/kafka-features",
             "#!/bin/bash\ncase $3 in\ndescribe) cat features ;;\nversion-mapping) echo 'metadata.version=30 (4.3-IV0)' ;;\n\
@@ -426,7 +427,7 @@ fn a_feature_is_raised_once() {
             String::from_utf8(job.stdout).unwrap()
         };
         let done = format!("{stage} is complete\n");
-        assert_eq!(run(), format!("waiting:\nupgrade --feature {command}\n{done}"));
+        assert_eq!(run(), format!("waiting:\nraising {command}\nupgrade --feature {command}\n{done}"));
         assert_eq!(run(), done);
     }
 }
@@ -571,10 +572,7 @@ fn a_stage_of_a_migration_says_what_it_waits_for() {
 
 #[test]
 fn a_migration_waits_until_the_disks_are_checked() {
-    let pod = Pod::new();
-    for (name, text) in [("stage", "migration-check\n"), ("brokers", ""), ("login.properties", "")] {
-        pod.0.write(&format!("etc/config/{name}"), text);
-    }
+    let pod = stage("migration-check");
     pod.0.write(
         "bin/kafka-run-class",
         "#!/bin/bash\n[ -e tried ] || { touch tried && echo 'no memory' >&2 && exit 1; }\n",
@@ -609,4 +607,118 @@ fn ksqldb_gets_a_trust_store_with_the_empty_password() {
     pod.0.write(store, b"\x30\x82 PKCS 12");
     let output = pod.bash(&["ksql/truststore.sh"], &[]).output().unwrap();
     assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains("-storetype JKS"));
+}
+
+/// Returns the pod of a stage's Job. All metrics are 0, and the Job ends with 99 instead of waiting a third time.
+fn stage(name: &str) -> Pod {
+    let pod = Pod::new();
+    let jolokia = r#"value() { echo 0; }; answer() { echo '"value":"id"'; }"#;
+    for (file, text) in [("stage", name), ("login.properties", ""), ("jolokia.sh", jolokia)] {
+        pod.0.write(&format!("etc/config/{file}"), text);
+    }
+    for file in ["brokers", "controllers", "zookeeper"] {
+        pod.0.write(&format!("etc/config/{file}"), "node-0.localhost:1\n");
+    }
+    pod.program("sleep", "echo >>slept; [ $(wc -l <slept) -lt 3 ] || exit 99");
+    pod
+}
+
+/// Runs the script of a stage, and returns its exit code and output.
+fn run_stage(pod: &Pod, script: &str) -> (i32, String) {
+    let env = [("CPGEN_FIRST_CONTROLLER", "9"), ("CPGEN_PLATFORM_RELEASE", "8.3"), ("CPGEN_KAFKA_RELEASE", "4.3")];
+    let job = pod
+        .bash(&[&format!("kraft/{script}.sh")], &[&env[..], &[("CPGEN_FREE_SHARE", "0.1")]].concat())
+        .output()
+        .unwrap();
+    let text = String::from_utf8([job.stdout, job.stderr].concat()).unwrap();
+    assert_eq!(job.status.success(), text.contains("is complete"), "{text}");
+    (job.status.code().unwrap(), text)
+}
+
+#[test]
+fn a_check_that_crashes_fails_its_stage() {
+    let (unset, empty) = (stage("migration-check"), stage("migration-final"));
+    unset.program("kafka-run-class", "");
+    empty.0.write("etc/config/controllers", "");
+    for (pod, script, reason) in [
+        (unset, "migration", "CPGEN_CLUSTER_ID: unbound variable"),
+        (empty, "migration", "has no address"),
+        (stage("migration-other"), "migration", "there is no stage"),
+        (stage("quorum-other"), "quorum", "command not found"),
+    ] {
+        let (code, text) = run_stage(&pod, script);
+        assert!(code != 0 && text.contains(reason) && text.contains("counts as failed"), "{text}");
+    }
+}
+
+#[test]
+fn a_silent_tool_completes_no_stage() {
+    for name in ["quorum-upgrade", "quorum-members", "metadata-version"] {
+        for tool in ["exit 137", "exit 0"] {
+            let pod = stage(name);
+            pod.program("kafka-features", tool);
+            pod.program("kafka-metadata-quorum", tool);
+            assert_eq!(run_stage(&pod, "quorum").0, 99, "{name}: {tool}");
+        }
+    }
+}
+
+#[test]
+fn a_controller_that_times_out_stays_in_the_quorum() {
+    let pod = stage("quorum-members");
+    pod.program("timeout", "exit 124");
+    pod.program("kafka-metadata-quorum", r"echo $3 >>calls; printf '9 a 5 0 1 1 Leader\n10 b 5 0 1 1 Follower\n'");
+    assert_eq!(run_stage(&pod, "quorum").0, 99);
+    assert_eq!(pod.0.read("calls"), "describe\n".repeat(3));
+}
+
+#[test]
+fn a_rollback_frees_the_controller_only_when_the_migration_state_is_gone() {
+    for (answer, is_freed) in [("Node does not exist: /migration", true), ("Insufficient permission", false)] {
+        let pod = stage("migration-back");
+        pod.program("timeout", "exit 1");
+        let shell = r#"echo "$2 $3" >>calls; [ $3 = /controller ] && echo '"kraftControllerEpoch":3' || echo"#;
+        pod.program("zookeeper-shell", &format!("{shell} {answer}"));
+        assert_eq!(run_stage(&pod, "migration").0, 99);
+        assert_eq!(pod.0.read("calls").contains("deleteall /controller"), is_freed);
+    }
+}
+
+#[test]
+fn features_follow_the_metadata_version_in_both_editions() {
+    let row = |name: &str, highest: &str, level: &str| {
+        format!(
+            "Feature: {name}\tSupportedMinVersion: 0\tSupportedMaxVersion: {highest}\tFinalizedVersionLevel: {level}\tEpoch: 3\n"
+        )
+    };
+    let tool = r#"case "${*:3}" in
+        describe) cat "features-$(wc -l <calls)" ;;
+        version-mapping) printf '%s\n' 'metadata.version=30 (4.3-IV0)' {kraft,group,share}.version=1 ;;
+        *'4.3 --dry-run') printf '%s.version can be upgraded to %s.\n' confluent.metadata 130 kraft 1 group 1 share 1 ;;
+        *) echo "${*:4}" >>calls ;;
+    esac"#;
+    for (feature, old, new, number, other) in [
+        ("metadata.version", "3.9-IV0", "4.3-IV0", 30, String::new()),
+        (
+            "confluent.metadata.version",
+            "CP-7.9-IV0",
+            "CP-8.3-IV0B",
+            130,
+            row("metadata.version", "4.3-IV0", "UNKNOWN 0"),
+        ),
+    ] {
+        let pod = stage("metadata-version");
+        let others = other + &row("kraft.version", "1", "0") + &row("share.version", "2", "2");
+        for (round, (level, group)) in [(old, "0"), (new, "0"), (new, "1")].into_iter().enumerate() {
+            pod.0.write(
+                &format!("features-{round}"),
+                row(feature, new, level) + &row("group.version", "1", group) + &others,
+            );
+        }
+        pod.0.write("calls", "");
+        pod.program("kafka-features", tool);
+        let (code, text) = run_stage(&pod, "quorum");
+        assert_eq!(code, 0, "{text}");
+        assert_eq!(pod.0.read("calls"), format!("--feature {feature}={number}\n--feature group.version=1\n"));
+    }
 }

@@ -1,7 +1,16 @@
-# complete STAGE CHECK: returns when CHECK prints no more reasons to wait. Prints them whenever they change.
+# A command that fails ends a check, also inside $(...). So never call a check in a condition or a pipeline.
+shopt -s inherit_errexit
+
+# complete STAGE CHECK: returns when CHECK succeeds and prints no more reasons to wait. Prints them whenever they change.
+# Ends the script if CHECK fails.
 complete() {
   local found said=
-  while found=$("$2" | sort) && [ -n "$found" ]; do
+  set -e
+  trap 'echo "the check did not finish, so the stage counts as failed" >&2' EXIT
+  while :; do
+    found=$("$2")
+    [ -n "$found" ] || break
+    found=$(sort <<<"$found")
     if [ "$found" != "$said" ]; then
       echo "waiting:"
       echo "$found"
@@ -9,5 +18,13 @@ complete() {
     fi
     sleep 5
   done
+  trap - EXIT
   echo "$1 is complete"
+}
+
+# has_stopped HOST PORT: whether the name is gone or the connection is refused. A timeout proves nothing.
+has_stopped() {
+  local status=0
+  is_open "$1" "$2" || status=$?
+  [ "$status" = 1 ]
 }

@@ -9,12 +9,17 @@ set -eu
 stage=$(<"$config/stage")
 brokers=$(wc -l <"$config/brokers")
 
-# each FILE COMMAND ARGUMENT...: runs COMMAND HOST PORT ARGUMENT... for every address in FILE, all at once.
+# each FILE COMMAND ARGUMENT...: runs COMMAND HOST PORT ARGUMENT... for every address in FILE, all at once. Fails if one of
+# them fails, or if there is no address.
 each() {
-  local address file=$config/$1 command=$2
+  local address process processes=() file=$config/$1 command=$2
   shift 2
-  while read -r address; do "$command" "${address%:*}" "${address##*:}" "$@" & done <"$file"
-  wait
+  while read -r address; do
+    "$command" "${address%:*}" "${address##*:}" "$@" &
+    processes+=($!)
+  done <"$file"
+  [ ${#processes[@]} -gt 0 ] || { echo "$file has no address" >&2 && return 1; }
+  for process in "${processes[@]}"; do wait "$process"; done
 }
 
 # expect HOST MBEAN NUMBERS SENTENCE: prints SENTENCE unless the process there gives one of NUMBERS for its MBean. {} in
@@ -78,6 +83,7 @@ reasons() {
       ;;
     migration-back) take_back ;;
     migration-final) each controllers controller ZkMigrationState "$over" 'still writes to ZooKeeper' ;;
+    *) echo "there is no stage $stage" >&2 && return 1 ;;
   esac
 }
 
@@ -86,14 +92,15 @@ leads() {
 }
 
 runs() {
-  ! is_open "$1" "$2" || echo "$1 still runs"
+  has_stopped "$1" "$2" || echo "$1 still runs, or cannot be reached"
 }
 
 # take_back: prints why no broker leads. Controllers that have stopped leave their claim in ZooKeeper. Without it, a broker
 # takes their place.
 take_back() {
   local found shell=(zookeeper-shell "$(<"$config/zookeeper")")
-  [ -z "$(each brokers leads)" ] || return 0
+  found=$(each brokers leads)
+  [ -z "$found" ] || return 0
   found=$(each controllers runs)
   if [ -n "$found" ]; then
     echo "$found"
@@ -104,7 +111,14 @@ take_back() {
   found=$("${shell[@]}" get /controller 2>&1) || true
   # The epoch of a broker is -1.
   if [[ $found =~ \"kraftControllerEpoch\":[0-9] ]]; then
-    printf '%s\n' 'deleteall /controller' 'deleteall /migration' quit | "${shell[@]}" >/dev/null 2>&1 || true
+    # A broker that leads completes the stage, so /controller goes last.
+    "${shell[@]}" deleteall /migration >/dev/null 2>&1 || true
+    found=$("${shell[@]}" get /migration 2>&1) || true
+    if [[ $found != *"Node does not exist"* && $found != *"NoNode for /migration"* ]]; then
+      echo "/migration is still in ZooKeeper: ${found##*$'\n'}"
+      return
+    fi
+    "${shell[@]}" deleteall /controller >/dev/null 2>&1 || true
     echo "no broker leads yet"
   else
     echo "no broker leads yet; the last word of zookeeper-shell: ${found##*$'\n'}"

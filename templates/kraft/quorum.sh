@@ -7,39 +7,96 @@ set -eu
 . /etc/cpgen/config/complete.sh
 stage=$(<"$config/stage")
 mapfile -t wanted <"$config/controllers"
+: "${wanted[0]:?there is no controller}"
 servers=$(IFS=, && echo "${wanted[*]}")
 
-# ask COMMAND ARGUMENT...: prints what a command of Kafka says; only the last line if it fails.
+# ask COMMAND ARGUMENT...: prints what a command of Kafka says. If it fails, prints its first and last line.
 ask() {
   local said
-  said=$("$1" --bootstrap-controller "$servers" "${@:2}" 2>&1) || { echo "${said##*$'\n'}" && return 1; }
+  if ! said=$("$1" --bootstrap-controller "$servers" "${@:2}" 2>&1); then
+    [[ $said != *$'\n'* ]] || said="${said%%$'\n'*} ... ${said##*$'\n'}"
+    echo "$1 $2 failed: $said"
+    return 1
+  fi
   echo "$said"
 }
 
-# raise FEATURE LEVEL FINALIZED: raises FEATURE to LEVEL, and prints what Kafka says about it. Does nothing if Kafka shows that
-# FINALIZED, a pattern, is the level already.
-raise() {
-  local features feature level
-  features=$(ask kafka-features describe) || { echo "$features" && return; }
-  while read -r _ feature _ _ _ _ _ level _; do
-    [[ "$feature $level" != "$1 "$3 ]] || return 0
+# describe: reads the level of each feature into `finalized`, and its highest into `supported`. Prints why it fails.
+declare -A finalized supported
+describe() {
+  local features line s='[[:space:]]+' word='([^[:space:]]+)'
+  local row="^Feature:$s$word.*SupportedMaxVersion:$s$word${s}FinalizedVersionLevel:$s$word"
+  features=$(ask kafka-features describe) || { echo "$features" && return 1; }
+  while read -r line; do
+    [[ $line =~ $row ]] || continue
+    supported[${BASH_REMATCH[1]}]=${BASH_REMATCH[2]}
+    finalized[${BASH_REMATCH[1]}]=${BASH_REMATCH[3]}
   done <<<"$features"
-  ask kafka-features upgrade --feature "$1=$2" || true
+  [ -n "${finalized[*]:-}" ] || { echo "kafka-features describe lists no feature" && return 1; }
+}
+
+# raise FEATURE=LEVEL...: raises features. It always prints a reason to wait, so that the next round reads them back.
+raise() {
+  local feature flags=()
+  for feature; do flags+=(--feature "$feature"); done
+  echo "raising $*"
+  ask kafka-features upgrade "${flags[@]}" || true
 }
 
 # quorum_upgrade: makes a static quorum dynamic.
 quorum_upgrade() {
-  raise kraft.version 1 '[1-9]'
+  describe || return 0
+  [[ ${finalized[kraft.version]:-} == [1-9] ]] || raise kraft.version=1
 }
 
-# metadata_version: raises the version of the metadata to the newest that Kafka in this image knows.
+# raise_features LEVELS: raises the features that are below their line FEATURE=LEVEL. kraft.version has a stage of its own.
+raise_features() {
+  local feature level behind=()
+  while IFS='=' read -r feature level; do
+    [[ $feature =~ ^[a-z._]+$ && $level =~ ^[0-9]+$ ]] || continue
+    [[ $feature != kraft.version && $feature != *metadata.version ]] || continue
+    [ "${finalized[$feature]:-0}" -ge "$level" ] || behind+=("$feature=$level")
+  done <<<"$1"
+  [ ${#behind[@]} = 0 ] || raise "${behind[@]}"
+}
+
+# metadata_version: raises the version of the metadata to the newest that Kafka in this image knows, and then the features
+# that depend on it.
 metadata_version() {
-  local newest
-  newest=$(ask kafka-features version-mapping) || { echo "$newest" && return; }
-  if [[ $newest =~ metadata\.version=([0-9]+)\ \(([^\)]+)\) ]]; then
-    raise metadata.version "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}"
-  else
+  local levels
+  describe || return 0
+  if [ -n "${finalized[confluent.metadata.version]:-}" ]; then
+    enterprise_metadata_version
+    return
+  fi
+  levels=$(ask kafka-features version-mapping) || { echo "$levels" && return; }
+  if [[ ! $levels =~ metadata\.version=([0-9]+)\ \(([^\)]+)\) ]]; then
     echo "kafka-features does not say which version is the newest"
+  elif [ "${finalized[metadata.version]:-}" != "${BASH_REMATCH[2]}" ]; then
+    raise "metadata.version=${BASH_REMATCH[1]}"
+  else
+    raise_features "$levels"
+  fi
+}
+
+# enterprise_metadata_version: the same for cp-server, which has its own feature with levels such as CP-8.3-IV0B. A dry run
+# prints their numbers, also if it fails.
+enterprise_metadata_version() {
+  local said line levels='' feature=confluent.metadata.version release=CP-$CPGEN_PLATFORM_RELEASE-
+  local level=${finalized[$feature]} highest=${supported[$feature]}
+  said=$(kafka-features --bootstrap-controller "$servers" upgrade --release-version "$CPGEN_KAFKA_RELEASE" --dry-run 2>&1) ||
+    true
+  while read -r line; do
+    if [[ $line =~ ^([a-z._]+)\ can\ be\ upgraded\ to\ ([0-9]+) || $line =~ ^Can\ not\ upgrade\ ([a-z._]+)\ to\ ([0-9]+) ]]; then
+      levels+=${BASH_REMATCH[1]}=${BASH_REMATCH[2]}$'\n'
+    fi
+  done <<<"$said"
+  if [[ ! $levels =~ "$feature"=[0-9]+ ]]; then
+    echo "kafka-features does not say which version is the newest: ${said##*$'\n'}"
+  elif [[ $level != "$release"* || ($highest == "$release"* && $level != "$highest") ]]; then
+    raise "${BASH_REMATCH[0]}"
+  else
+    raise_features "$levels"
   fi
 }
 
@@ -49,6 +106,7 @@ quorum_members() {
   table=$(ask kafka-metadata-quorum describe --replication) || { echo "$table" && return; }
   while read -r id directory _ _ _ _ role; do
     [[ $role == Leader || $role == Follower ]] || continue
+    numbers id CPGEN_FIRST_CONTROLLER
     number=$((id - CPGEN_FIRST_CONTROLLER))
     found+="$number "
     if ((number >= 0 && number < ${#wanted[@]})); then
@@ -57,8 +115,8 @@ quorum_members() {
     # The address of another controller, with its own number.
     host=${wanted[0]%%.*}
     host=${host%-*}-$number.${wanted[0]#*.}
-    if is_open "${host%:*}" "${host##*:}"; then
-      echo "controller $id still runs, and has to stop"
+    if ! has_stopped "${host%:*}" "${host##*:}"; then
+      echo "controller $id still runs or cannot be reached, and has to stop"
     else
       echo "controller $id has stopped, and is removed from the quorum"
       said=$(ask kafka-metadata-quorum remove-controller --controller-id "$id" --controller-directory-id "$directory") ||

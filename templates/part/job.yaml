@@ -4,5 +4,8 @@ kind: Job
 spec:
   backoffLimit: {{ object.backoffLimit }}
   ttlSecondsAfterFinished: {{ object.ttlSecondsAfterFinished }}
+{% if object.activeDeadlineSeconds %}
+  activeDeadlineSeconds: {{ object.activeDeadlineSeconds }}
+{% endif %}
   template:
 {% include "part/pod.yaml" %}

@@ -90,7 +90,11 @@ const KEPT_SECONDS: u32 = 86400;
 
 /// Returns the fields of all Jobs.
 pub fn job_limits() -> Map<String, Value> {
-    Map::from_iter([("backoffLimit".into(), RETRIES.into()), ("ttlSecondsAfterFinished".into(), KEPT_SECONDS.into())])
+    Map::from_iter([
+        ("backoffLimit".into(), RETRIES.into()),
+        ("ttlSecondsAfterFinished".into(), KEPT_SECONDS.into()),
+        ("activeDeadlineSeconds".into(), Value::Null),
+    ])
 }
 
 /// Makes the Job of an instance run again after every change of its content.

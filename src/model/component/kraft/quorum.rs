@@ -5,7 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::step::Step;
-use crate::model::resolved::{Context, Controllers, Files, Instance, env};
+use crate::model::resolved::{Context, Controllers, Files, Instance, env, of_kafka};
 
 /// The kind of quorum. With `dynamic`, the number of controllers can change. For a running platform, `cpgen plan controllers`
 /// writes the way from `static` to `dynamic`.
@@ -35,7 +35,8 @@ impl Quorum {
 pub enum MetadataVersion {
     /// It stays as it is, also after an upgrade, so that you can go back to the old version of Confluent Platform.
     Keep,
-    /// A Job raises it to the newest that `kafka.version` knows. This cannot be undone. Needs Confluent Platform 8.0.
+    /// A Job raises it, and the features that depend on it, to the newest that `kafka.version` knows. This cannot be undone.
+    /// Needs Confluent Platform 8.0.
     Newest,
 }
 
@@ -60,7 +61,13 @@ pub fn jobs(context: &Context, controllers: &Controllers, findings: &mut Finding
     let job = |stage| {
         let mut files = Files::default();
         files.addresses("controllers", &controllers.hosts);
-        let env = vec![env("CPGEN_FIRST_CONTROLLER", own.node_ids.first.0)];
+        let release = context.version(&context.values.kafka.version);
+        let (major, minor) = release.minor();
+        let env = vec![
+            env("CPGEN_FIRST_CONTROLLER", own.node_ids.first.0),
+            env("CPGEN_PLATFORM_RELEASE", format!("{major}.{minor}")),
+            env("CPGEN_KAFKA_RELEASE", of_kafka(&release)),
+        ];
         let script = "kraft/quorum.sh";
         Step { role: "quorum", stage, script, env, files, secrets: Default::default() }.instance(context)
     };

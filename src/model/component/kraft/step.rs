@@ -10,6 +10,10 @@ use crate::model::part::secret::SecretKey;
 use crate::model::part::workload::Workload;
 use crate::model::resolved::{Context, Files, Instance, InstancePlan, JOB, Java};
 
+/// A Job that waits for ever would block all later syncs of Argo CD. The page of a stage waits two hours for a rolling update,
+/// and two more for the Job.
+const DEADLINE_SECONDS: u32 = 4 * 3600;
+
 /// A Job with Kafka's commands.
 pub struct Step<'a> {
     /// The role of the Job: `app.kubernetes.io/component`.
@@ -51,6 +55,9 @@ impl Step<'_> {
         instance.storage.mount("tmp", "/tmp", true, json!({ "emptyDir": {} }));
         instance.add_objects(&plan, JOB);
         run_on_change(&mut instance);
+        for job in instance.objects.iter_mut().filter(|object| object.template == JOB) {
+            job.fields.insert("activeDeadlineSeconds".into(), DEADLINE_SECONDS.into());
+        }
         instance
     }
 }
