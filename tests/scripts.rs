@@ -722,3 +722,16 @@ fn features_follow_the_metadata_version_in_both_editions() {
         assert_eq!(pod.0.read("calls"), format!("--feature {feature}={number}\n--feature group.version=1\n"));
     }
 }
+
+#[test]
+fn the_last_broker_of_a_deleted_platform_waits_for_nobody() {
+    for (running, waits) in [("nobody", false), ("orders-kraft-0.h", true), ("orders-kafka-1.h", true)] {
+        let pod = Pod::new();
+        pod.0.write("etc/live/brokers", "orders-kafka-0.h:1\norders-kafka-1.h:1\norders-kafka-2.h:1\n");
+        pod.0.write("etc/live/controllers", "orders-kraft-0.h:1\n");
+        let network = format!("is_open() {{ [[ $1 == @(127.0.0.1|orders-kafka-2.h|{running}) ]]; }}");
+        pod.0.write("etc/live/jolokia.sh", network + "\nvalue() { echo 0; }\nsleep() { exit 99; }\n");
+        let mut stop = pod.bash(&["kafka/stop.sh"], &[("CPGEN_READY_PORT", "1"), ("CPGEN_HOLD_SECONDS", "180")]);
+        assert_eq!(stop.status().unwrap().code(), Some(if waits { 99 } else { 0 }), "{running}");
+    }
+}

@@ -5,6 +5,15 @@
 set -u
 . /etc/cpgen/live/gate.sh
 
+# is_last: whether all other brokers and all controllers or ZooKeeper servers are gone, as when the namespace is deleted.
+is_last() {
+  local peer own=${HOSTNAME}.
+  [ -s /etc/cpgen/live/controllers ] || [ -s /etc/cpgen/live/zookeeper ] || return 1
+  while read -r peer; do
+    [[ $peer == "$own"* ]] || ! is_open "${peer%:*}" "${peer##*:}" || return 1
+  done < <(cat /etc/cpgen/live/{controllers,zookeeper,brokers} 2>/dev/null)
+}
+
 is_open 127.0.0.1 "$CPGEN_READY_PORT" || exit 0
 [ -e /tmp/without-jolokia ] && exit 0
 offline=$(value 127.0.0.1 kafka.log:type=LogManager,name=OfflineLogDirectoryCount)
@@ -14,5 +23,6 @@ while [ "$SECONDS" -lt "$CPGEN_HOLD_SECONDS" ]; do
     if [ "${offline:-0}" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
   done)
   [ -z "$held" ] && exit 0
+  is_last && exit 0
   sleep 2
 done
