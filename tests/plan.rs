@@ -17,9 +17,9 @@ fn planned() -> Folder {
     folder
 }
 
-/// Returns the files below a folder, with their content.
+/// Returns the manifests below a folder, with their content.
 fn below(folder: &Folder, top: &str) -> Vec<(String, String)> {
-    let files = folder.files().into_iter().filter(|file| file.starts_with(top) && !file.ends_with("README.md"));
+    let files = folder.files().into_iter().filter(|file| file.starts_with(top) && file.ends_with(".yaml"));
     files.map(|file| (file[top.len()..].to_owned(), folder.read(&file))).collect()
 }
 
@@ -55,10 +55,19 @@ fn only_the_order_of_the_stages_is_safe() {
         assert_eq!(code(pair[0], pair[1]), 0, "{pair:?}");
     }
     // The ways back.
-    for (old, new) in
-        [("3-copy", "back"), ("back", "1-check"), ("4-brokers", "3-copy"), ("8-new-brokers", "8-new-brokers")]
-    {
+    for (old, new) in [("3-copy", "back"), ("back", "1-check"), ("4-brokers", "3-copy")] {
         assert_eq!(code(old, new), 0, "{old} to {new}");
+    }
+    // These rollbacks have a risk, which their page explains.
+    for (old, new, rule) in [
+        ("7-new-controllers", "6-kraft", "version-order"),
+        ("8-new-brokers", "7-new-controllers", "version-order"),
+        ("9-new-platform", "8-new-brokers", "ksql-state"),
+    ] {
+        let run = folder.run(&["diff", &format!("plan/{old}"), &format!("plan/{new}")]);
+        let risks = run.stdout.lines().filter(|line| line.starts_with("  data[") || line.starts_with("  service["));
+        assert_eq!(risks.filter_map(|line| line.split(['[', ']']).nth(1)).collect::<Vec<_>>(), [rule], "{old}");
+        assert!(folder.read(&format!("plan/{old}/README.md")).contains(rule), "{old}");
     }
     for (old, new) in [
         ("1-check", "4-brokers"),
@@ -164,4 +173,37 @@ kafka:
     assert_eq!(run.code, 0, "{}", run.stderr);
     assert!(folder.read("out/kraft-migration-check/configmap.yaml").contains("\n    security.protocol=SASL_SSL\n"));
     assert!(folder.read("out/kraft-migration-check/job.yaml").contains("path: logins/brokers/sasl.jaas.config\n"));
+}
+
+#[test]
+fn a_stage_lists_its_files_and_touches_only_its_own_job() {
+    let folder = Folder::with(&[("values.yaml", &format!("{ZOOKEEPER}topics: {{ orders: {{}} }}\n"))]);
+    assert_eq!(folder.run(&["plan", "kraft"]).code, 0);
+    let yaml = |file: &str| {
+        serde_yaml::from_str::<serde_json::Value>(&folder.read(&format!("plan/4-brokers/{file}"))).unwrap()
+    };
+    let mut listed: Vec<String> = serde_json::from_value(yaml("Kustomization")["resources"].clone()).unwrap();
+    listed.sort();
+    assert_eq!(listed, below(&folder, "plan/4-brokers/").into_iter().map(|(file, _)| file).collect::<Vec<_>>());
+    assert_eq!(yaml("kraft-migration-brokers/job.yaml")["spec"]["activeDeadlineSeconds"], 14400);
+    let page = folder.read("plan/4-brokers/README.md");
+    let own = " job -n streaming -l cpgen.dev/platform=orders,cpgen.dev/stage=migration-brokers";
+    assert_eq!((page.matches(" job ").count(), page.matches(own).count()), (2, 2), "{page}");
+    assert!(!folder.read("plan/6-kraft/README.md").contains(" job "));
+}
+
+#[test]
+fn values_that_break_a_later_stage_are_reported_once() {
+    for (values, to, code, words) in [
+        ("kafka: { image: { tag: 7.9.2 } }", "8.3.0", 2, "would keep this image"),
+        ("kafka: { image: { tag: 7.9.2 } }", "7.9.2", 0, "README.md first"),
+        ("connect: { image: { tag: own } }", "8.3.0", 0, "would keep this image"),
+        ("kafka: { config: { confluent.authorizer.access.rule.providers: ZK_ACL } }", "8.3.0", 2, "`KRAFT_ACL`"),
+        ("kafka: { config: { create.topic.policy.class.name: a.B } }", "8.3.0", 0, "warning[controller-property]"),
+    ] {
+        let folder = Folder::with(&[("values.yaml", &format!("{ZOOKEEPER}zookeeper: {{ replicas: 5 }}\n{values}\n"))]);
+        let run = folder.run(&["plan", "kraft", "--to", to]);
+        assert_eq!((run.code, run.stderr.matches(words).count()), (code, 1), "{values}: {}", run.stderr);
+        assert!(!run.stderr.contains("unused-section"), "{}", run.stderr);
+    }
 }

@@ -1,12 +1,14 @@
 //! The way from ZooKeeper to KRaft, and on to the newest version.
 
-use kube_verdict::source::{Finding, Findings};
+use kube_verdict::source::{Finding, Findings, Severity};
 
 use super::{Stage, Start, claims, in_namespace, write};
 use crate::cli::PlanKraft;
 use crate::commands::{Failure, Output, input};
+use crate::model::component::COMPONENTS;
 use crate::model::part::version::PlatformVersion;
-use crate::model::{Metadata, Values};
+use crate::model::{Metadata, Platform, Values};
+use crate::values::{Node, Tree};
 
 /// Runs `cpgen plan kraft`.
 pub fn run(args: &PlanKraft, output: &mut Output) -> Result<(), Failure> {
@@ -27,6 +29,13 @@ pub fn run(args: &PlanKraft, output: &mut Output) -> Result<(), Failure> {
     }
     let newest = Values::default().platform.version.0;
     let to = args.to.as_deref().unwrap_or(&newest);
+    if !PlatformVersion(to.to_owned()).has_zookeeper() {
+        let pinned = pinned_images(&tree, &platform, to);
+        if pinned.has_errors() {
+            return Err(pinned.into());
+        }
+        output.warn(pinned);
+    }
     let mut migrating = start.input.clone();
     migrating.set.push("platform.metadata=migration-controllers".to_owned());
     let tree = input::tree(&migrating, &mut findings)?;
@@ -44,6 +53,33 @@ pub fn run(args: &PlanKraft, output: &mut Output) -> Result<(), Failure> {
     };
     let stages = stages(&names, to);
     write(&start, "From ZooKeeper to KRaft", ABOUT, stages, output)
+}
+
+/// Finds images whose tag or digest would stay, while their pods get the files of version `to`. Without new brokers and
+/// controllers the plan cannot finish.
+fn pinned_images(tree: &Tree, platform: &Platform, to: &str) -> Findings {
+    let mut findings = Findings::default();
+    let set =
+        |path: &[&str]| tree.get(path).filter(|own| matches!(&own.node, Node::Scalar { text, .. } if !text.is_empty()));
+    for component in COMPONENTS.iter().filter(|component| component.key != "zookeeper") {
+        let is_node = ["kafka", "kraft"].contains(&component.key);
+        let is_deployed = platform.instances.iter().any(|instance| instance.component == component.name);
+        let mut sections = vec![vec![component.key]];
+        if let Some(Node::Map(clusters)) = tree.get(&[component.key, "clusters"]).map(|own| &own.node) {
+            sections.extend(clusters.keys().map(|name| vec![component.key, "clusters", name]));
+        }
+        sections.retain(|section| is_node || is_deployed && set(&[section, &["version"][..]].concat()).is_none());
+        for (section, field) in sections.iter().flat_map(|section| [(section, "tag"), (section, "digest")]) {
+            let path = [section, &["image", field][..]].concat();
+            let Some(pinned) = set(&path) else { continue };
+            let sentence = format!("the pods would keep this image, and get the configuration of {to}");
+            let fix = format!("remove it, or plan with `--to {}` and upgrade afterwards", platform.version);
+            let severity = if is_node { Severity::Error } else { Severity::Warning };
+            let finding = Finding::error("cannot-migrate", path.join("."), sentence, fix);
+            findings.push(Finding { severity, ..finding }.at(&pinned.place));
+        }
+    }
+    findings
 }
 
 const ABOUT: &str = "\
@@ -88,13 +124,17 @@ fn stages(names: &Names, to: &str) -> Vec<Stage> {
         back,
         ..Stage::default()
     };
-    let upgrade = |folder, title, set: &[&str], about: String| Stage {
+    let upgrade = |folder, title, set: &[&str], about: String| {
+        Stage {
         folder,
         title,
         set: set.iter().map(|key| format!("{key}={to}")).chain([metadata("kraft")]).collect(),
         about,
-        back: "Apply the stage before again.".to_owned(),
+        back: "Apply the stage before again. `cpgen diff` reports `version-order` for an older Kafka, because it cannot see the \
+               metadata version. The rollback is safe until that is raised."
+            .to_owned(),
         ..Stage::default()
+    }
     };
     let mut stages = vec![
         migrate(
@@ -177,6 +217,9 @@ fn stages(names: &Names, to: &str) -> Vec<Stage> {
         ),
         Stage {
             then: format!("Set `platform.version: {to}` in your values. `cpgen render` then gives what runs.\n\n"),
+            back: "Apply the stage before again. ksqlDB 7.9 cannot open the state of version 8 (`ksql-state` in `cpgen diff`): \
+                   first scale it to 0 and delete its PVCs. It restores its state from Kafka."
+                .to_owned(),
             ..upgrade(
                 "9-new-platform",
                 "Upgrade everything else",
@@ -193,8 +236,8 @@ fn stages(names: &Names, to: &str) -> Vec<Stage> {
             &["kraft.version", "kafka.version", "platform.version"],
             format!(
                 "Wait some days, until you are sure that you keep version {to}: **after this stage you cannot go back to an older \
-                 one.** A Job raises the version of Kafka's metadata to the newest of {to}, which turns on what is new. This takes \
-                 seconds. No pod restarts, and clients notice nothing."
+                 one.** A Job raises the version of Kafka's metadata to the newest of {to}, and then its features, such as \
+                 the new protocols for consumer groups and transactions. This takes a minute. No pod restarts."
             ),
         );
         raise.set.push("kraft.metadataVersion=newest".to_owned());

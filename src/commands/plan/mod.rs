@@ -15,9 +15,14 @@ use super::render::{judged, summary, templates, waiting};
 use super::{Failure, Output, exceptions, input};
 use crate::check::Checked;
 use crate::cli::{Input, Plan, PlanInput};
-use crate::emit::{Fleet, Spool};
+use crate::emit::{Fleet, Spool, kustomization};
+use crate::manifest::Object;
 use crate::model::resolved::Instance;
 use crate::render::Templates;
+
+/// The list of a stage's files. Kustomize and Argo CD know this name too. `kubectl apply -R -f` skips a file without an
+/// extension, and would fail at `kustomization.yaml`.
+const KUSTOMIZATION: &str = "Kustomization";
 
 /// Runs `cpgen plan`.
 pub fn run(args: &Plan, output: &mut Output) -> Result<(), Failure> {
@@ -92,18 +97,19 @@ struct Rendered {
 /// Renders all stages, and writes each to its folder. `title` and `about` begin the page of the whole plan.
 fn write(start: &Start, title: &str, about: &str, stages: Vec<Stage>, output: &mut Output) -> Result<(), Failure> {
     let mut rendered = Vec::new();
+    let mut warnings = Findings::default();
     for stage in stages {
         let mut own = start.input.clone();
         own.set.extend(stage.set.iter().cloned());
         let mut findings = Findings::default();
         let tree = input::tree(&own, &mut findings)?;
         let (_, checked) = judged(&tree, &own, &start.templates, &start.exceptions, &mut findings)?;
-        // Warnings of later stages are about values that are right until then.
-        if rendered.is_empty() {
-            output.warn(findings);
-        }
-        rendered.push(Rendered { stage, checked });
+        // The pages say when to remove a section that a later stage no longer uses.
+        warnings.extend(findings.into_iter().filter(|found| rendered.is_empty() || found.rule != "unused-section"));
+        let list = Object { template: KUSTOMIZATION.to_owned(), ..kustomization(&checked)? };
+        rendered.push(Rendered { stage, checked: checked.with(list) });
     }
+    output.warn(warnings);
     let spool = Spool::new(start.output_dir)?;
     let mut folders = BTreeMap::new();
     for one in &rendered {

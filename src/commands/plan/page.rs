@@ -81,7 +81,9 @@ fn changed<'a>(before: Option<&Checked>, after: &'a Checked) -> Vec<&'a Object> 
 fn commands(folder: &Path, checked: &Checked, changed: &[&Object]) -> String {
     let namespace = |object: &Object| in_namespace(object.namespace());
     // The name of a Job changes with its content.
-    let jobs = checked.objects().iter().filter(|object| object.kind() == "Job").map(|job| {
+    let is_own =
+        |object: &&Object| object.kind() == "Job" && object.value["metadata"]["labels"].get(STAGE_LABEL).is_some();
+    let jobs = checked.objects().iter().filter(is_own).map(|job| {
         let labels = &job.value["metadata"]["labels"];
         let chosen = [PLATFORM_LABEL, STAGE_LABEL].map(|name| Some(format!("{name}={}", labels.get(name)?.as_str()?)));
         format!("job{} -l {}", namespace(job), chosen.into_iter().flatten().collect::<Vec<_>>().join(","))

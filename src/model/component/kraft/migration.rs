@@ -77,6 +77,7 @@ fn to_zookeeper(values: &Values) -> Login {
 /// Reports settings with which a migration would fail, or could not be watched.
 fn check(context: &Context, findings: &mut Findings) {
     const RULE: &str = "cannot-migrate";
+    const PROVIDERS: &str = "confluent.authorizer.access.rule.providers";
     const PROTOCOL: &str = "inter.broker.protocol.version";
     let values = context.values;
     if !values.kafka.enabled {
@@ -97,6 +98,13 @@ fn check(context: &Context, findings: &mut Findings) {
         let sentence = "brokers hold back their protocol, and controllers need the newest of 7.9";
         let fix = "remove it, and apply this before the migration: brokers restart once";
         context.error(findings, RULE, &["kafka", "config", PROTOCOL], sentence, fix);
+    }
+    let providers = values.kafka.config.get(PROVIDERS).filter(|_| !context.facts.metadata.is_in_zookeeper());
+    if providers.is_some_and(|list| list.split(',').any(|provider| provider.trim() == "ZK_ACL")) {
+        let sentence = "brokers on KRaft cannot read their ACLs from ZooKeeper";
+        let fix = "use kafka.authorization, or render each stage with platform.metadata, and write `KRAFT_ACL` for \
+                   `ZK_ACL` from `migration-brokers` on";
+        context.error(findings, RULE, &["kafka", "config", PROVIDERS], sentence, fix);
     }
     for (section, is_on) in [
         (["kafka", "rollGate"], values.kafka.roll_gate.enabled),
