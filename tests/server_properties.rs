@@ -185,3 +185,14 @@ fn the_sample_certificate_of_connect_has_localhost_and_its_own_password() {
     assert!(spec["dnsNames"].as_array().unwrap().contains(&json!("localhost")));
     assert_eq!(spec["keystores"]["jks"]["passwordSecretRef"]["name"], "store");
 }
+
+#[test]
+fn flux_substitutes_nothing_in_scripts_and_dashboards() {
+    let objects = Objects::of(&json!({ "monitoring": { "enabled": true }, "topics": { "orders": {} } }));
+    let is_protected =
+        |object: &Value| object["metadata"]["annotations"]["kustomize.toolkit.fluxcd.io/substitute"] == "disabled";
+    assert!(is_protected(objects.get("ConfigMap", "cp-kafka-config")));
+    for object in &objects.0 {
+        assert_eq!(is_protected(object), object.to_string().contains("${"), "{}", object["metadata"]["name"]);
+    }
+}

@@ -93,7 +93,7 @@ impl Job<'_> {
             context.insert_value("workload", instance.clone());
         }
         if let Some(object) = &self.object {
-            context.insert("object", &*with_files(object, templates)?);
+            context.insert("object", &*without_substitution(with_files(object, templates)?));
         }
         let text = engine.render(&self.template, &context)?;
         Ok(Rendered { template: self.file.clone(), text })
@@ -122,6 +122,17 @@ fn with_files<'a>(object: &'a TemplateObject, templates: &Templates) -> Result<C
         whole.fields.entry(field).or_insert(serde_json::Value::Null)[name] = content.into();
     }
     Ok(Cow::Owned(whole))
+}
+
+/// Keeps Flux's `postBuild` away from a ConfigMap with `${...}` or `$$`, which belong to bash, Kafka or Grafana.
+fn without_substitution(mut object: Cow<TemplateObject>) -> Cow<TemplateObject> {
+    let data = object.fields.get("data").and_then(|data| data.as_object());
+    let mut texts = data.into_iter().flatten().filter_map(|(_, text)| text.as_str());
+    if texts.any(|text| text.contains("${") || text.contains("$$")) {
+        let annotations = &mut object.to_mut().annotations;
+        annotations.entry("kustomize.toolkit.fluxcd.io/substitute".into()).or_insert_with(|| "disabled".into());
+    }
+    object
 }
 
 /// Turns an error of Tera into findings. Its message is a whole report: `error: SENTENCE`, the place after `-->`, and
