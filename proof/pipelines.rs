@@ -16,9 +16,10 @@ use crate::support::platform::{cpgen, profiles};
 trials![workflows_pass_actionlint, scripts_pass_shellcheck, kustomize_changes_nothing_that_is_rendered];
 
 /// The files in which pipelines have scripts.
-const PIPELINES: [&str; 6] = [
+const PIPELINES: [&str; 7] = [
     "action.yml",
     ".github/workflows/ci.yml",
+    ".github/workflows/long.yml",
     ".github/workflows/release.yml",
     "docs/examples/ci/github.yml",
     "docs/examples/ci/gitlab.yml",

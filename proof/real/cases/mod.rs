@@ -175,20 +175,16 @@ pub fn trials(scope: Scope, arguments: &Arguments) -> Vec<Trial> {
         Trial::test(title(case, minor), move || {
             let mut place = STAND.lock().map_err(|_| Failed::from("an earlier case panicked"))?;
             let begin = Instant::now();
-            let mut attempt = || Stand::take(&mut place, scope, minor, case.shape).and_then(case.run);
-            let mut result = attempt();
-            // Shared CI machines sometimes fail. The second try gets a new cluster, and the table mentions the first
-            // one.
-            if let (Err(first), true) = (&result, std::env::var_os("CI").is_some()) {
-                let first = format!("{first:#}");
-                eprintln!("{row}, first try: {first}");
-                place.take();
-                let mut attempt = || Stand::take(&mut place, scope, minor, case.shape).and_then(case.run);
-                result = attempt().map(|measured| {
-                    format!("{measured} (second try; first: {})", first.lines().next().unwrap_or_default())
-                });
+            // On shared CI machines a cluster sometimes does not start. Only that gets a second try, never the case.
+            let mut note = String::new();
+            if std::env::var_os("CI").is_some()
+                && let Err(error) = Stand::take(&mut place, scope, minor, case.shape)
+            {
+                eprintln!("{row}, first cluster: {error:#}");
+                note.push_str(" (the first cluster did not start)");
             }
-            match result {
+            let result = Stand::take(&mut place, scope, minor, case.shape).and_then(case.run);
+            match result.map(|measured| measured + &note) {
                 Ok(measured) => {
                     table::add(
                         &row,
