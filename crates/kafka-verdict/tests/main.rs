@@ -3,6 +3,7 @@
 mod lint;
 mod properties;
 mod property;
+mod registry;
 mod right;
 mod rules;
 mod schema;

@@ -85,7 +85,7 @@ pub fn read(sources: &[&Arc<Source>], is_complete: bool) -> (Schema, Findings) {
         Err(broken) => findings.push(*broken),
     }
     reader.resolve(first, is_complete);
-    reader.check_defaults();
+    reader.check_defaults(&without_comments(&own.text));
     let place = |(span, sentence, fix): (Span, String, String)| {
         Finding::error(RULE, own.name.as_str(), sentence, fix).at(&span.place(own))
     };
@@ -141,7 +141,7 @@ struct Reader {
     wrong: Vec<(Span, String, String)>,
     strict: Vec<(Span, String, String)>,
     /// The defaults of fields, with their types.
-    defaults: Vec<(Index, Value, Span)>,
+    defaults: Vec<(Index, Span)>,
 }
 
 impl Reader {
@@ -265,7 +265,6 @@ impl Reader {
         let aliases = self.aliases(node);
         for (alias, span) in &aliases {
             self.check_name(alias.rsplit('.').next().unwrap_or_default(), *span);
-            self.check_namespace(alias, *span);
         }
         let aliases = aliases.into_iter().map(|(alias, _)| self::full(&alias, &namespace)).collect();
         let name = Name { full: full.clone(), aliases };
@@ -360,7 +359,7 @@ impl Reader {
                 self.refuse(span, format!("the record has the field `{}` twice", excerpt(text)), "remove one");
             }
             let of = self.read(of, namespace);
-            self.defaults.extend(node.get("default").map(|default| (of, default.to_json(), default.span)));
+            self.defaults.extend(node.get("default").map(|default| (of, default.span)));
             fields.push(Field {
                 name: text.to_owned(),
                 aliases: self.aliases(node).into_iter().map(|(alias, _)| alias).collect(),
@@ -413,9 +412,13 @@ impl Reader {
         }
     }
 
-    fn check_defaults(&mut self) {
+    fn check_defaults(&mut self, text: &str) {
         let mut judge = Defaults::new(&self.types);
-        for (_, default, span) in self.defaults.iter().filter(|(of, default, _)| !judge.is_valid(*of, default)) {
+        for (of, span) in &self.defaults {
+            // From the text, because a node does not tell `1.0` from `1`.
+            let rest = text.get(span.start as usize..).unwrap_or_default();
+            let default = serde_json::Deserializer::from_str(rest).into_iter::<Value>().next().and_then(Result::ok);
+            let Some(default) = default.filter(|default| !judge.is_valid(*of, default)) else { continue };
             let fix = if default.is_null() {
                 "make the type a union: `[\"null\", TYPE]`"
             } else {

@@ -190,9 +190,13 @@ impl<'d> Comparison<'d> {
             let before = old["properties"].get(name);
             let becomes_required =
                 is_required.contains(name.as_str()) && !(before.is_some() && was_required.contains(name.as_str()));
-            let required = Verdict::require(!becomes_required || after.get("default").is_some(), || {
-                "only the reader requires it, and has no default".to_owned()
-            });
+            let required = match after.get("default") {
+                None if becomes_required => Incompatible("only the reader requires it, and has no default".to_owned()),
+                Some(_) if becomes_required && after.get("$ref").is_some() => {
+                    NotChecked("its default stands beside a `$ref`".to_owned())
+                }
+                _ => Compatible,
+            };
             let verdict = match (before, &old[REST]) {
                 (Some(before), _) | (None, before @ Value::Object(_)) => {
                     Verdict::all([self.parts(writer.inner(before), reader.inner(after)), required])

@@ -66,7 +66,26 @@ impl<'d> Part<'d> {
             [one] => one,
             _ => Shape::Several,
         };
-        part
+        Part { shape: part.quirk().map_or(part.shape, Shape::Opaque), ..part }
+    }
+
+    /// Returns a keyword that the registry drops, or merges with others, before it compares.
+    fn quirk(self) -> Option<&'d str> {
+        let (value, is_modern) = (self.value, self.documents.draft.is_modern());
+        for keyword in ["allOf", "anyOf", "oneOf"] {
+            let Some(members) = value[keyword].as_array() else { continue };
+            let has_duplicates = members.iter().collect::<HashSet<_>>().len() < members.len();
+            let is_several = |value| Part { value, ..self }.shapes().len() > 1;
+            if has_duplicates || is_modern && members.iter().any(is_several) {
+                return Some(keyword);
+            }
+        }
+        let has_no_properties = value["properties"].as_object().is_some_and(|all| all.is_empty());
+        match &value["type"] {
+            Value::Array(_) if is_modern && value.get("format").is_some() => Some("format"),
+            Value::Null if is_modern && has_no_properties => Some("properties"),
+            _ => None,
+        }
     }
 
     fn shapes(self) -> Vec<Shape<'d>> {
@@ -106,12 +125,9 @@ impl<'d> Part<'d> {
         shapes
     }
 
-    /// Returns how it combines other parts, and these without duplicates.
+    /// Returns how it combines other parts, and these parts.
     pub fn members(self) -> Option<(&'d str, Vec<Part<'d>>)> {
-        let list = |keyword: &str| {
-            let mut seen = HashSet::new();
-            self.value[keyword].as_array().into_iter().flatten().filter(move |one| seen.insert(*one))
-        };
+        let list = |keyword: &str| self.value[keyword].as_array().into_iter().flatten();
         let with = |shape| Part { shape, ..self };
         match self.shape {
             Shape::Combined(keyword) => Some((keyword, list(keyword).map(|one| self.inner(one)).collect())),

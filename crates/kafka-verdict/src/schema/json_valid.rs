@@ -73,11 +73,11 @@ fn holds(keyword: &str, draft: Draft) -> Holds {
         "prefixItems" | "unevaluatedItems" | "unevaluatedProperties" if draft.is_modern() => Holds::Schemas,
         "properties" | "patternProperties" => Holds::NamedSchemas,
         "dependencies" if !draft.is_modern() => Holds::NamedSchemas,
-        "$defs" | "definitions" | "dependentSchemas" if draft.is_modern() => Holds::NamedSchemas,
+        "$defs" | "dependentSchemas" if draft.is_modern() => Holds::NamedSchemas,
         "type" | "required" | "enum" | "title" | "description" | "minimum" | "maximum" | "exclusiveMinimum"
         | "exclusiveMaximum" | "multipleOf" | "minLength" | "maxLength" | "minItems" | "maxItems" | "uniqueItems"
         | "minProperties" | "maxProperties" | "dependentRequired" | "format" | "readOnly" | "writeOnly" | "pattern"
-        | "$ref" | "$id" => Holds::Data,
+        | "deprecated" | "$ref" | "$id" => Holds::Data,
         _ => Holds::Nothing,
     }
 }
@@ -115,7 +115,13 @@ impl<'d> Walk<'d> {
             }
         }
         for (keyword, value) in schema.as_object().into_iter().flatten() {
-            self.keyword(keyword, value);
+            match keyword.as_str() {
+                "then" | "else" if self.documents.draft.is_modern() && schema.get("if").is_none() => {}
+                "definitions" if self.documents.draft.is_modern() && std::ptr::eq(schema, &self.own.root) => {
+                    self.open.extend(value.as_object().into_iter().flat_map(|all| all.values()));
+                }
+                _ => self.keyword(keyword, value),
+            }
         }
     }
 
@@ -130,6 +136,8 @@ impl<'d> Walk<'d> {
                 });
             }
             (Holds::Data, Value::String(pattern)) if keyword == "pattern" => return self.pattern(pattern, value),
+            (Holds::Data, Value::Number(_)) if self.documents.draft.is_modern() => (json!(1), Vec::new()),
+            (Holds::Schemas, Value::Bool(_)) if keyword == "not" => return,
             (Holds::Schemas, Value::Object(_)) => (json!({}), vec![value]),
             (Holds::Schemas, Value::Array(all)) => (json!([{}]), all.iter().collect()),
             (Holds::NamedSchemas, Value::Object(all)) => {
@@ -137,7 +145,8 @@ impl<'d> Walk<'d> {
             }
             _ => (value.clone(), Vec::new()),
         };
-        let Some((schemas, index)) = meta_schema(self.documents.draft) else { return };
+        let draft = if keyword == "prefixItems" { Draft::V2020 } else { self.documents.draft };
+        let Some((schemas, index)) = meta_schema(draft) else { return };
         match schemas.validate(&json!({ keyword: outline }), *index).err().and_then(|error| wanted_type(&error)) {
             Some(fix) => self.wrong.push((value, format!("`{keyword}` has a value of the wrong type"), fix)),
             None => self.open.extend(inner),

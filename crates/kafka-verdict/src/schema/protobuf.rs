@@ -3,7 +3,7 @@
 //! This takes only the parser of protox. Its compiler refuses much that the registry takes: a missing or unknown `import`,
 //! an unknown option, a field number that is used twice.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
 use kube_verdict::source::{Finding, Findings, Place, Source, excerpt, nearest};
@@ -36,6 +36,10 @@ const BUILT_IN: [(&str, &str, &str); 4] = [
 
 const SCALARS: &str =
     "double float int32 int64 uint32 uint64 sint32 sint64 fixed32 fixed64 sfixed32 sfixed64 bool string bytes";
+
+/// Mistakes that the registry's parser lets pass. protox tells them apart only by their messages.
+const TOLERATED: [&str; 5] =
+    ["a oneof must have", "default values", "message numbers must", "nested block comments", "expected value to be"];
 
 /// Full names repeat their scope. The registry judges files in which one is longer than this.
 const LONGEST_NAME: usize = 1000;
@@ -142,19 +146,11 @@ pub fn judge(sources: &[&Arc<Source>], is_complete: bool) -> Findings {
         findings.extend(broken(source));
     }
     let types = Types::of(&files);
-    let Some(file) = types.own.filter(|_| is_complete) else { return findings };
+    let Some(file) = types.own else { return findings };
     let locations = file.source_code_info.iter().flat_map(|info| &info.location);
     let spans: HashMap<&[i32], &[i32]> = locations.map(|one| (&one.path[..], &one.span[..])).collect();
-    for (path, name) in Unknown::in_file(&types, file).into_iter().take(MOST_MISTAKES) {
-        let full = types.all.keys().map(|known| &known[1..]);
-        let own = types.all.iter().filter(|(_, known)| known.package == file.package());
-        let short = own.filter_map(|(known, _)| known.rsplit('.').next()).filter(|short| *short != name);
-        let fix = match nearest(name, SCALARS.split(' ').chain(short).chain(full)) {
-            Some(near) => format!("write `{near}`"),
-            None => "define it here, or add the subject with it to `references`, named as in the `import`".to_owned(),
-        };
-        let number =
-            |at: usize| spans.get(&path[..]).and_then(|span| usize::try_from(*span.get(at)?).ok()).unwrap_or(0);
+    let mut refuse = |path: &[i32], name: &str, sentence: String, fix: &str| {
+        let number = |at: usize| spans.get(path).and_then(|span| usize::try_from(*span.get(at)?).ok()).unwrap_or(0);
         // The span counts bytes.
         let before = source.text.lines().nth(number(0)).and_then(|line| line.get(..number(1))).unwrap_or_default();
         let place = Place {
@@ -163,8 +159,23 @@ pub fn judge(sources: &[&Arc<Source>], is_complete: bool) -> Findings {
             column: before.chars().count() + 1,
             length: name.len(),
         };
-        let sentence = format!("there is no type `{}`", excerpt(name));
         findings.push(Finding::error(RULE, source.name.as_str(), sentence, fix).at(&place));
+    };
+    let mut seen = HashSet::new();
+    if let Some((at, name)) =
+        (0..).zip(file.message_type.iter().map(DescriptorProto::name)).find(|(_, name)| !seen.insert(*name))
+    {
+        refuse(&[4, at, 1], name, format!("`{}` is defined twice", excerpt(name)), "remove or rename one");
+    }
+    for (path, name) in Unknown::in_file(&types, file).into_iter().filter(|_| is_complete).take(MOST_MISTAKES) {
+        let full = types.all.keys().map(|known| &known[1..]);
+        let own = types.all.iter().filter(|(_, known)| known.package == file.package());
+        let short = own.filter_map(|(known, _)| known.rsplit('.').next()).filter(|short| *short != name);
+        let fix = match nearest(name, SCALARS.split(' ').chain(short).chain(full)) {
+            Some(near) => format!("write `{near}`"),
+            None => "define it here, or add the subject with it to `references`, named as in the `import`".to_owned(),
+        };
+        refuse(&path, name, format!("there is no type `{}`", excerpt(name)), &fix);
     }
     findings
 }
@@ -223,5 +234,7 @@ fn broken(source: &Arc<Source>) -> Option<Finding> {
     let end = (start + length).min(source.line_end(line));
     let place = Place { source: source.clone(), line, column, length: source.characters(start, end).max(1) };
     let fix = error.help().map_or("correct the text here, or before".to_owned(), |help| help.to_string());
-    Some(Finding::error(RULE, source.name.as_str(), format!("this is no Protobuf: {error}"), fix).at(&place))
+    let sentence = format!("this is no Protobuf: {error}");
+    let finding = if TOLERATED.iter().any(|part| sentence.contains(part)) { Finding::warning } else { Finding::error };
+    Some(finding(RULE, source.name.as_str(), sentence, fix).at(&place))
 }
