@@ -1,6 +1,6 @@
 //! Says if Schema Registry lets a program with one JSON Schema read the records of another, by its default policy.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::ptr::from_ref;
 
 use kube_verdict::source::excerpt;
@@ -13,6 +13,8 @@ use super::json_shape::{Part, Shape};
 /// Limits of one comparison. Beyond them, it is not checked.
 const DEEPEST: usize = 100;
 const STEPS: usize = 5_000_000;
+/// What a pair costs, beside one step for each value in it.
+const STEPS_OF_PAIR: usize = 50;
 
 pub fn compare(writer: &Documents, reader: &Documents) -> Verdict {
     match Part::root(writer).zip(Part::root(reader)) {
@@ -29,6 +31,8 @@ struct Comparison<'d> {
     assumed: HashSet<Key<'d>>,
     /// The same pairs in their order, to forget those that rest on a wrong assumption.
     order: Vec<Key<'d>>,
+    /// The verdicts on all other pairs so far.
+    failed: HashMap<Key<'d>, Verdict>,
     depth: usize,
     steps: usize,
 }
@@ -43,15 +47,21 @@ impl<'d> Comparison<'d> {
             return too_large();
         }
         let (key, before) = ([writer, reader].map(|part| (from_ref(part.value), part.shape)), self.order.len());
+        if let Some(verdict) = self.failed.get(&key) {
+            return verdict.clone();
+        }
         if !self.assumed.insert(key) {
             return Compatible;
         }
         self.order.push(key);
-        self.steps += descendants(writer.value).count() + descendants(reader.value).count();
+        self.steps += STEPS_OF_PAIR + descendants(writer.value).count() + descendants(reader.value).count();
         self.depth += 1;
+        let [writer, reader] =
+            [writer, reader].map(|part| Part { shape: part.quirk().map_or(part.shape, Shape::Opaque), ..part });
         let verdict = self.shapes(writer, reader);
         self.depth -= 1;
         if verdict != Compatible {
+            self.failed.insert(key, verdict.clone());
             for key in self.order.drain(before..) {
                 self.assumed.remove(&key);
             }

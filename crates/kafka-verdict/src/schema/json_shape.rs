@@ -66,11 +66,11 @@ impl<'d> Part<'d> {
             [one] => one,
             _ => Shape::Several,
         };
-        Part { shape: part.quirk().map_or(part.shape, Shape::Opaque), ..part }
+        part
     }
 
     /// Returns a keyword that the registry drops, or merges with others, before it compares.
-    fn quirk(self) -> Option<&'d str> {
+    pub fn quirk(self) -> Option<&'d str> {
         let (value, is_modern) = (self.value, self.documents.draft.is_modern());
         for keyword in ["allOf", "anyOf", "oneOf"] {
             let Some(members) = value[keyword].as_array() else { continue };

@@ -1,3 +1,8 @@
+use kube_verdict::source::excerpt;
+
+/// A longer reason gets no further places.
+const LONGEST_REASON: usize = 400;
+
 /// What a registry says about a new version of a schema.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Verdict {
@@ -42,7 +47,10 @@ impl Verdict {
 
     /// Puts a place, such as a field, before the reason.
     pub(super) fn inside(self, kind: &str, name: &str) -> Verdict {
-        let placed = |why| format!("{kind} `{}`: {why}", kube_verdict::source::excerpt(name));
+        let placed = |why: String| match why.len() {
+            ..LONGEST_REASON => format!("{kind} `{}`: {why}", excerpt(name)),
+            _ => format!("…{}", why.trim_start_matches('…')),
+        };
         match self {
             Verdict::Compatible => Verdict::Compatible,
             Verdict::Incompatible(why) => Verdict::Incompatible(placed(why)),
