@@ -1,18 +1,28 @@
-//! Upgrades from 7.9 to 8.x by rendering again.
+//! Upgrades by rendering again: from 7.9 to 8.x, and from the manifests of an earlier cpgen.
 
-use anyhow::{Result, ensure};
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
 
 use super::booting::{BOOT, nothing_restarted, of};
 use super::{Case, Shape, Shared, When};
 use crate::real::build::Line;
 use crate::real::client::Client;
-use crate::real::platform::project;
+use crate::real::cluster::Cluster;
+use crate::real::cluster::process::wait;
+use crate::real::platform::{Platform, project};
 use crate::real::stand::Stand;
 use crate::real::timeline::Timeline;
 
-/// This case runs on real nodes.
-pub const CASES: &[Case] =
-    &[Case { name: "upgrading::7_9_to_8", shape: Shape::Real(Shared::Nothing), when: When::Long, run: from_7_9_to_8 }];
+/// These cases run on real nodes.
+pub const CASES: &[Case] = &[
+    Case { name: "upgrading::7_9_to_8", shape: Shape::Real(Shared::Nothing), when: When::Long, run: from_7_9_to_8 },
+    Case { name: "upgrading::cpgen", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run: from_release },
+];
 
 fn from_7_9_to_8(stand: &mut Stand) -> Result<String> {
     stand.clear()?;
@@ -37,10 +47,104 @@ fn from_7_9_to_8(stand: &mut Stand) -> Result<String> {
         let most = timeline.most_down(|pod| pod.starts_with(&format!("{}-{component}-", platform.name)));
         ensure!(most == 1, "{most} pods of {component} were down at once");
     }
-    let all: std::collections::BTreeSet<String> = sent.values.union(&late.values).cloned().collect();
+    let all: BTreeSet<String> = sent.values.union(&late.values).cloned().collect();
     let lost = Client::outside(&stand.cluster, &new, Line::V8)?.missing("kept", &all)?;
     ensure!(lost == 0 && late.failed == 0, "{lost} of {} are lost, {} failed", all.len(), late.failed);
     nothing_restarted(stand, &new, "")?;
     stand.clear()?;
     Ok(format!("rolled in {seconds:.0} s under a producer, one pod of a kind at a time; {} records intact", all.len()))
+}
+
+/// The release whose manifests are applied first.
+const RELEASE: &str = "tests/releases/e6a9441";
+
+const ADMIN: &str = r#"org.apache.kafka.common.security.plain.PlainLoginModule required username="admin" password="a""#;
+const SHOP: &str = r#"org.apache.kafka.common.security.scram.ScramLoginModule required username="shop" password="s""#;
+
+fn from_release(stand: &mut Stand) -> Result<String> {
+    stand.clear()?;
+    let platform =
+        Platform::of_values(Path::new(&project(&format!("{RELEASE}/values/kraft.yaml"))), "orders", "released");
+    platform.make_namespace(&stand.cluster)?;
+    stand.changed_to(platform.clone());
+    let cluster = &stand.cluster;
+    let logins = json!({ "brokers": format!("{ADMIN} user_admin=\"a\";"), "clients": format!("{ADMIN};") });
+    for (name, data) in [("kafka-users", logins), ("shop", json!({ "password": "s" }))] {
+        let secret = json!({ "apiVersion": "v1", "kind": "Secret", "metadata": { "name": name }, "stringData": data });
+        cluster.apply(&secret.to_string(), &["-n", &platform.namespace])?;
+    }
+    cluster.apply(&fs::read_to_string(project(&format!("{RELEASE}/manifests/kraft.yaml")))?, &[])?;
+    settle(cluster, &platform)?;
+
+    let sasl = |mechanism, login| {
+        format!("security.protocol=SASL_PLAINTEXT\nsasl.mechanism={mechanism}\nsasl.jaas.config={login};\n")
+    };
+    let admin = Client::inside(cluster, &platform, Line::V8)?.with(&sasl("PLAIN", ADMIN))?;
+    let shop = Client::outside(cluster, &platform, Line::V8)?.with(&sasl("SCRAM-SHA-512", SHOP))?;
+    admin.make_topic("unlisted", 1, 3)?;
+    let sent = shop.produce("orders", Some(5_000), None, "")?.finish()?;
+    ensure!(sent.values.len() == 5_000, "{} records failed: {}", sent.failed, sent.reason);
+    let before = facts(cluster, &platform, &admin)?;
+    for word in ["billing.accounts", "unlisted", "retention.ms=-1", "User:shop", "producer_byte_rate", "orders-kafka-2"]
+    {
+        ensure!(before.iter().any(|fact| fact.contains(word)), "{word} is not in {before:#?}");
+    }
+
+    let producer = shop.produce("orders", None, Some(100), "")?;
+    let timeline = Timeline::start(cluster, &platform.namespace)?;
+    platform.apply(cluster)?;
+    settle(cluster, &platform)?;
+    let (seconds, late) = (timeline.seconds(), producer.stop()?);
+    ensure!(late.failed == 0 && !late.values.is_empty(), "{} records failed: {}", late.failed, late.reason);
+    for component in ["kraft", "kafka"] {
+        let most = timeline.most_down(|pod| pod.starts_with(&format!("{}-{component}-", platform.name)));
+        ensure!(most <= 1, "{most} pods of {component} were down at once");
+    }
+    let all = &sent.values | &late.values;
+    let lost = shop.missing("orders", &all)?;
+    ensure!(lost == 0, "{lost} of {} records are lost", all.len());
+    let after = facts(cluster, &platform, &admin)?;
+    ensure!(before.is_subset(&after), "gone: {:#?}\nnew: {:#?}", &before - &after, &after - &before);
+    stand.clear()?;
+    Ok(format!(
+        "upgraded in {seconds:.0} s under a producer; {} records, topics, ACLs, users, connector and PVCs intact",
+        all.len()
+    ))
+}
+
+/// Waits until all workloads have rolled out and the provisioning Jobs are complete.
+fn settle(cluster: &Cluster, platform: &Platform) -> Result<()> {
+    platform.wait(cluster, 3 * BOOT)?;
+    let (jobs, limit) =
+        (["-n", &platform.namespace, "-l", "app.kubernetes.io/name=provisioning"], format!("--timeout={}s", 2 * BOOT));
+    let logs = || cluster.ask(&[&["logs"][..], &jobs].concat()).unwrap_or_default();
+    cluster.ask(&[&["wait", "job", "--for=condition=complete", &limit][..], &jobs].concat()).with_context(logs)?;
+    Ok(())
+}
+
+/// Returns what an upgrade must keep: topics with id and configuration, ACLs, users, PVCs, and the connector's offset.
+fn facts(cluster: &Cluster, platform: &Platform, admin: &Client) -> Result<BTreeSet<String>> {
+    let mut facts = BTreeSet::new();
+    let topics = admin.tool("kafka-topics", &["--describe"])?;
+    for topic in topics.lines().filter(|line| line.contains("TopicId")) {
+        let (head, configs) = topic.split_once("Configs:").unwrap_or((topic, ""));
+        facts.extend(configs.split(',').map(|config| format!("{head} {}", config.trim())));
+    }
+    for resource in admin.tool("kafka-acls", &["--list"])?.split("Current ACLs") {
+        let (head, acls) = resource.trim().split_once('\n').unwrap_or_default();
+        facts.extend(acls.lines().map(|acl| format!("{head} {}", acl.trim())));
+    }
+    facts.extend(admin.tool("kafka-configs", &["--describe", "--entity-type", "users"])?.lines().map(str::to_owned));
+    let claims = cluster.api.list(&format!("/api/v1/namespaces/{}/persistentvolumeclaims", platform.namespace))?;
+    facts.extend(claims.iter().map(|claim| format!("{} {}", claim["metadata"]["name"], claim["metadata"]["uid"])));
+    facts.insert(wait("the connector to run and commit", Duration::from_secs(2 * BOOT), || {
+        let worker = platform.pods(cluster, "connect")?.pop().context("no worker")?;
+        let get = |what| cluster.fetch(&worker, 8083, &format!("/connectors/lines/{what}"));
+        let (status, offsets): (Value, _) = (serde_json::from_str(&get("status")?)?, get("offsets")?);
+        ensure!(status["tasks"][0]["state"] == "RUNNING" && offsets.contains("position"), "{status} {offsets}");
+        Ok(offsets)
+    })?);
+    // A connector that lost its offset would write its file again.
+    facts.insert(admin.tool("kafka-get-offsets", &["--topic", "lines"])?);
+    Ok(facts)
 }
