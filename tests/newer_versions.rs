@@ -44,3 +44,15 @@ fn presets_pin_a_current_patch_release_and_the_default_stays() {
         assert!(images(&folder.run(&["init", "--preset", preset, "-o", "-"]).stdout).contains(image), "{preset}");
     }
 }
+
+#[test]
+fn schema_files_of_a_newer_kubernetes_are_found() {
+    let folder = Folder::with(&[
+        ("m.yaml", "{ apiVersion: new.k8s.io/v1, kind: New, metadata: { name: a } }"),
+        ("schemas/v1.99.0-standalone-strict/new-new-v1.json", r#"{ "type": "object" }"#),
+    ]);
+    for (version, code) in [("1.99", 0), ("v1.99.0", 0), ("1.98", 1)] {
+        let run = folder.run(&["validate", "m.yaml", "--schema", "schemas", "--kube-version", version]);
+        assert_eq!(run.code, code, "{version}: {}{}", run.stdout, run.stderr);
+    }
+}

@@ -45,7 +45,7 @@ fn moved(Pair { old, new, before, after }: &Pair) -> Option<Risk> {
             "Kafka's metadata moves from ZooKeeper to new KRaft controllers, which know no topic, no ACL and no user: brokers \
              refuse their disks, which have another cluster id, and with the same id they put the data of all topics aside",
             "migrate in stages, which `cpgen plan kraft` writes; until then stay with ZooKeeper, which versions up to 7.9 have \
-             (in cpgen's values: `platform: { version: 7.9.2, metadata: zookeeper }`)",
+             (in cpgen's values: `platform: { version: 7.9.11, metadata: zookeeper }`)",
         ),
         (false, true) if !is_copied(after, new) => (
             Stake::Data,

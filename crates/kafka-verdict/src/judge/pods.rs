@@ -170,7 +170,7 @@ fn tag<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
             "floating-version",
             At::Container("image"),
             sentence,
-            "name a version: `confluentinc/cp-kafka:8.3.0`",
+            "name a version: `confluentinc/cp-kafka:8.3.2`",
         )
     })
 }

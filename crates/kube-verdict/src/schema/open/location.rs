@@ -77,13 +77,18 @@ impl Files {
     }
 
     /// Returns the names that a minor can have in file names: the patch versions that the user asked for, the first
-    /// release, and `master` for the newest minor.
+    /// release, and `master` for the newest minor. That one also stands for newer versions that the user asked for.
     fn versions(&self, minor: Minor) -> impl Iterator<Item = String> {
         let is_of =
             move |version: &&String| version.strip_prefix(&minor.to_string()).is_some_and(|rest| rest.starts_with('.'));
         let asked = self.asked.iter().filter(is_of).map(|version| format!("v{version}"));
         let newest = (minor == Minor::newest()).then(|| "master".to_owned());
-        asked.chain([format!("v{minor}.0")]).chain(newest)
+        let newer = self.asked.iter().filter(move |_| minor == Minor::newest()).filter_map(move |range| {
+            let mut parts = range.rsplit("..").next()?.split('.').skip(1);
+            let number = parts.next()?.parse().ok().filter(|number: &u32| *number > minor.number())?;
+            Some(format!("v1.{number}.{}", parts.next().unwrap_or("0")))
+        });
+        newer.chain(asked).chain([format!("v{minor}.0")]).chain(newest)
     }
 }
 
