@@ -16,6 +16,32 @@ pub mod in_root {
 pub mod in_check {
     pub use kube_verdict::verdict;
 
+    /// The defaults that the API server adds.
+    pub mod defaults {
+        pub use kube_verdict::moved::{fill, stored, tidied};
+    }
+
+    /// The rules of the API server beyond the schemas.
+    pub mod validation {
+        pub use kube_verdict::moved::{Errors, Judge, Value, judge_of};
+        use kube_verdict::schema::{Fault, Minor, Resource};
+
+        /// Returns the errors and warnings for an object that matches its schema.
+        pub fn validate<'n>(resource: &Resource<'n, 'n>, minor: Minor, judge: Judge) -> Vec<Fault> {
+            kube_verdict::moved::validate(resource, minor, judge).finish(resource.node.span)
+        }
+
+        /// The formats of names, addresses and quantities.
+        pub mod text {
+            pub use kube_verdict::text::*;
+
+            /// Returns Go's error for a duration such as `1h30m`, if there is one.
+            pub fn go_duration_problem(text: &str) -> Option<String> {
+                go_duration(text).err()
+            }
+        }
+    }
+
     /// The schemas of Kubernetes.
     pub mod schema {
         pub use kube_verdict::schema::*;
@@ -110,6 +136,33 @@ pub mod in_patch {
 
 pub mod in_model {
     pub use crate::model::{PlacedPatch as Placed, apply_shared_defaults as spread};
+
+    use kube_verdict::Minor;
+
+    use crate::model::component::kafka::Kafka;
+    use crate::model::part::quantity::Quantity;
+
+    impl Kafka {
+        /// Like [`Kafka::reads_zone_label`], with the number of the minor version.
+        pub fn has_rack(&self, kubernetes_minor: u32) -> bool {
+            Minor::of(kubernetes_minor.min(Minor::newest().number())).is_some_and(|minor| self.reads_zone_label(minor))
+        }
+
+        /// The same as [`Kafka::all_racks_are_set`].
+        pub fn has_racks(&self) -> bool {
+            self.all_racks_are_set()
+        }
+    }
+
+    impl Quantity {
+        /// Returns the amount in thousandths of a unit. 0 if the text is malformed.
+        pub fn thousandths(&self) -> u128 {
+            match self.amount() {
+                amount if amount.has_fraction() => amount.milli_value().unsigned_abs().into(),
+                amount => u128::from(amount.units()) * 1000,
+            }
+        }
+    }
 }
 
 pub mod in_part {
@@ -133,4 +186,9 @@ pub mod in_resolved {
 
 pub mod in_values {
     pub use crate::values::FormatCheck as Format;
+}
+
+pub mod in_version {
+    /// Minor versions of Kubernetes that every release knows. [`kube_verdict::Minor::all`] has those of this one.
+    pub const KUBERNETES_MINORS: std::ops::RangeInclusive<u32> = 30..=37;
 }

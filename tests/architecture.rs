@@ -67,7 +67,7 @@ const KUBE_VERDICT: Table = &[
     ("verdict", &["source", "yaml", "schema", "references", "admission"]),
     ("report", &["source", "schema", "verdict"]),
     ("diff", &["source", "text", "pod", "merge_key", "yaml", "schema", "defaults", "report"]),
-    ("lib.rs", &[]),
+    ("lib.rs", &["defaults", "validation"]),
 ];
 
 /// One source file: its path below `src/`, and its text without comments and unit tests.

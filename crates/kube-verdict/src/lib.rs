@@ -22,3 +22,10 @@ pub use schema::Minor;
 pub use source::{Finding, Place, Source};
 pub use validation::schedule_problem;
 pub use verdict::{Examiner, Verdict};
+
+/// Items that earlier releases of cpgen made public.
+#[doc(hidden)]
+pub mod moved {
+    pub use crate::defaults::{fill, stored, tidied};
+    pub use crate::validation::{Errors, Judge, Value, judge_of, validate};
+}

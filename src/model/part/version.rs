@@ -3,6 +3,7 @@ use kube_verdict::source::excerpt;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub use crate::moved::in_version::*;
 use crate::values::FormatError;
 
 /// A version of Confluent Platform: `7.9.11`.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use cpgen::check::schema::{Minor, Schemas, resources};
+use cpgen::check::validation::{judge_of, validate};
 use cpgen::check::verdict::Verdict;
 use cpgen::diff::{Object, Origin, diff};
 use cpgen::emit::report::{REPORTS, Wanted};
@@ -27,6 +28,8 @@ fn objects(text: &str) -> Vec<Object> {
 fn compares_manifests() {
     let diff = diff(objects(MANIFESTS), objects(&MANIFESTS.replace("first", "second")), Minor::newest());
     assert!(diff.is_refused());
+    let set = diff.outcomes.iter().find(|outcome| outcome.id.kind == "StatefulSet").unwrap();
+    assert_eq!(set.new.as_ref().unwrap().origin.place(&set.changes[0].path).unwrap().line, 11);
     assert!(emit::diff::DIFFS.iter().all(|(_, report)| report(&diff).contains("serviceName")));
 }
 
@@ -41,6 +44,9 @@ fn reads_and_validates_manifests() {
     let stream = yaml::parse(&source);
     let resource = resources(&stream.documents[1]).into_iter().flatten().next().unwrap();
     assert_eq!(Schemas::new(vec![Minor::newest()]).judge(&resource).faults.len(), 1);
+    assert_eq!(validate(&resource, Minor::newest(), judge_of(&resource).unwrap()).len(), 1);
+    let stored = cpgen::check::defaults::stored(&resource.node.to_json(), "apps/v1", "StatefulSet", Minor::newest());
+    assert_eq!(stored["spec"]["podManagementPolicy"], "OrderedReady");
     assert!(REPORTS[0].1(&Verdict::default(), Wanted { summary: true, ..Wanted::default() }).contains("Valid: 0"));
 }
 
@@ -54,6 +60,10 @@ fn reads_values() {
     assert_eq!(read(include_str!("values/external.yaml")).unwrap().name.0, "cloud");
     let id = cluster_id(&read(include_str!("values/kraft.yaml")).unwrap());
     assert!(include_str!("manifests/kraft.yaml").contains(&id));
+    let kafka = read("name: a").unwrap().kafka;
+    assert!(kafka.has_rack(35) && !kafka.has_rack(34) && !kafka.has_racks());
+    let thousandths = |text: &str| cpgen::model::part::quantity::Quantity(text.into()).thousandths();
+    assert_eq!(["1500m", "1Ei"].map(thousandths), [1500, 1000 << 60]);
     read("kafka: { replica: 1 }");
     let findings = findings.sorted();
     assert_eq!(count(&findings), "1 error");
@@ -67,4 +77,13 @@ fn lists_a_fleet() {
         emit::fleet(folder.path(), &BTreeSet::from([name.to_owned()]), prune).unwrap();
         assert_eq!(std::fs::read_to_string(folder.path().join(".cpgen-fleet")).unwrap().contains("east"), listed);
     }
+}
+
+#[test]
+fn reads_a_part_of_a_text() {
+    let (source, mut duplicates) = (Source::new("a.yaml", "a: 1\n---\nb: 2\nb: 3\n"), Vec::new());
+    let documents = yaml::exact::read(&source, &source.text[9..], 9, &mut duplicates).unwrap();
+    assert_eq!((documents[0].to_json()["b"].as_i64(), duplicates[0].place.as_ref().unwrap().line), (Some(3), 4));
+    assert_eq!(yaml::fast::read(&source.text[9..], 9).unwrap().documents[0].span.start, 9);
+    assert!(yaml::fast::read("a: [", 100).is_none());
 }

@@ -27,7 +27,7 @@ use serde_json::Value;
 
 use super::schema::{Minor, newest_alike};
 
-pub use stored::{LAST_APPLIED, drop_nulls, stored};
+pub use stored::{LAST_APPLIED, drop_nulls, stored, tidied};
 
 /// A function that sets the defaults of one kind.
 type Fill = fn(&mut Value, Minor);

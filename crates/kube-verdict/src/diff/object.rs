@@ -3,11 +3,11 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::Step;
+use super::{Path, Step};
 use crate::defaults::stored;
-use crate::schema::Minor;
-use crate::source::Source;
-use crate::yaml::{Content, Node, Span};
+use crate::schema::{Minor, resources};
+use crate::source::{Place, Source};
+use crate::yaml::{Content, Node, Span, parse};
 
 /// The identity of an object. The API version is not a part of it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -84,6 +84,15 @@ impl Object {
     pub fn has_controller(&self) -> bool {
         let owners = self.written.pointer("/metadata/ownerReferences").and_then(Value::as_array);
         owners.into_iter().flatten().any(|owner| owner.get("controller") == Some(&Value::Bool(true)))
+    }
+}
+
+impl Origin {
+    /// Returns the place of a value of the object, or of the nearest written value around it. Parses the file again.
+    pub fn place(&self, path: &Path) -> Option<Place> {
+        let (span, stream) = (self.span?, parse(&self.source));
+        let object = stream.documents.iter().flat_map(resources).flatten().find(|object| object.node.span == span)?;
+        Some(nearest(object.node, &path.0).place(&self.source))
     }
 }
 

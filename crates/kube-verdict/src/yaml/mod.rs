@@ -5,6 +5,7 @@ mod json;
 mod map;
 mod node;
 mod parser;
+mod part;
 mod quote;
 mod read;
 mod scalar;
@@ -14,6 +15,8 @@ mod write;
 
 pub use map::{Keys, Map};
 pub use node::{Content, Entry, Node, Span};
+#[doc(hidden)]
+pub use part::{exact, fast};
 pub use read::{Document, Stream, parse, read};
 pub use scalar::{Scalar, is_plain_safe, key_of, resolve};
 pub use write::write;

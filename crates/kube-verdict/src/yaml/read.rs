@@ -113,7 +113,7 @@ pub fn read(source: &Arc<Source>) -> Result<Vec<Document>, Findings> {
 }
 
 /// Returns findings about the first 1000 duplicate keys of a document, and one with the number of the others.
-fn twice(source: &Arc<Source>, spans: &[Span]) -> impl Iterator<Item = Finding> {
+pub(super) fn twice(source: &Arc<Source>, spans: &[Span]) -> impl Iterator<Item = Finding> {
     const MOST: usize = 1000;
     let (first, rest) = spans.split_at(spans.len().min(MOST));
     let more = rest.first().map(|span| {
