@@ -148,7 +148,7 @@ fn a_platform_that_left_the_fleet_is_pruned() {
     fs::remove_file(folder.0.join("fleet/b.yaml")).unwrap();
     render(&[]);
     assert!(folder.has("out/b/kafka/service.yaml"), "without --prune nothing goes");
-    assert!(render(&["--prune"]).ends_with("44 unchanged, 44 removed\n"));
+    assert!(render(&["--prune"]).ends_with("45 unchanged, 45 removed\n"));
     let left = |top: &str| folder.files().into_iter().filter(|file| file.starts_with(top)).count();
     assert_eq!((left("out/a/"), left("out/b/"), left("out/alone/")), (45, 1, 45));
     assert!(folder.has("out/b/mine.yaml") && !folder.has("out/b/kafka"));

@@ -15,6 +15,7 @@ mod growth;
 mod hostile;
 mod import;
 mod init;
+mod jars;
 mod lint;
 mod manifests;
 mod mirrors;

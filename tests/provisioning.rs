@@ -2,7 +2,9 @@
 
 use serde_json::{Map, Value, json};
 
+use crate::support::binary::{Folder, project};
 use crate::support::instance::Instance;
+use crate::support::pages::pruned_kinds;
 use crate::support::platform::{Objects, merged, mistaken};
 
 fn platform(more: Value) -> Objects {
@@ -38,7 +40,11 @@ fn the_state_is_what_the_values_say() {
     let objects = platform(json!({ "topics": topics }));
     let [part] = &parts(&objects)[..] else { panic!("one ConfigMap is enough") };
     assert_eq!((&part["parts"], &part["part"]), (&json!(1), &json!(0)));
-    assert_eq!(part["settings"], json!({ "moveThrottle": 52428800, "maxDeletions": 5, "waitSeconds": 600 }));
+    let settings = json!({
+        "moveThrottle": 52428800, "maxDeletions": 5, "waitSeconds": 600, "headStartSeconds": 20, "repair": false,
+        "record": { "topic": "__cpgen-provisioning-orders", "leaseSeconds": 30, "replicas": 3 },
+    });
+    assert_eq!((&part["format"], &part["settings"]), (&json!(2), &settings));
     let wanted = json!({
         "orders": {
             "partitions": 12, "replicas": 3, "config": { "retention.ms": "604800000", "cleanup.policy": "compact" },
@@ -86,7 +92,7 @@ fn thousands_of_topics_fit_into_small_config_maps() {
     }
     assert_eq!(found, 9001);
     let sources = job(&objects).volume("state")["projected"]["sources"].as_array().expect("sources").len();
-    assert_eq!(sources, parts.len());
+    assert_eq!(sources, parts.len() + 1, "and the index");
 }
 
 /// Users with SCRAM do not exist before the Job has run.
@@ -115,9 +121,14 @@ fn an_external_cluster_needs_only_the_job() {
         let all = objects.0.iter().filter(|object| !object.pointer("/spec/template").unwrap_or(&Value::Null).is_null());
         all.map(|object| object["kind"].as_str().expect("a kind").to_owned()).collect()
     };
-    assert_eq!(workloads(&values(json!({}))), ["Job"]);
+    assert_eq!(workloads(&values(json!({}))), ["Deployment", "Job"]);
+    assert_eq!(workloads(&values(json!({ "provisioning": { "watcher": { "enabled": false } } }))), ["Job"]);
     let proxy = json!({ "restProxy": {}, "connect": { "enabled": false }, "ksql": { "enabled": false } });
-    assert_eq!(workloads(&values(proxy)), ["Deployment", "Deployment", "Job"], "the defaults, without brokers");
+    assert_eq!(
+        workloads(&values(proxy)),
+        ["Deployment", "Deployment", "Deployment", "Job"],
+        "the defaults, without brokers"
+    );
 }
 
 /// ksqlDB stores each statement with a checksum, so that the Job sees which ones ran.
@@ -159,6 +170,53 @@ fn the_job_runs_in_the_image_of_the_brokers() {
     let objects = platform(external);
     assert_eq!(job(&objects).image(), "confluentinc/cp-kafka:8.2.0");
     assert_eq!(job(&objects).property("bootstrap.servers"), Some("k:9092"));
+}
+
+#[test]
+fn the_index_lists_the_current_jobs_even_if_there_are_none() {
+    let index = |objects: &Objects| -> Value {
+        serde_json::from_str(objects.file("orders-provisioning-index", "index.json")).expect("JSON")
+    };
+    let objects = platform(json!({}));
+    assert_eq!(index(&objects)["scopes"], json!({ "": { "state": parts(&objects)[0]["state"], "owns": [] } }));
+    for without in [json!({ "topics": null }), json!({ "provisioning": { "enabled": false } })] {
+        assert_eq!(index(&platform(without)), json!({ "format": 1, "scopes": {} }));
+    }
+}
+
+#[test]
+fn a_change_replaces_the_watcher_and_no_other_pod() {
+    let (before, after) = (platform(json!({})), platform(json!({ "topics": { "more": {} } })));
+    let lasting = before.of_kind("Deployment").chain(before.of_kind("StatefulSet"));
+    let changed: Vec<_> = lasting.filter(|one| !after.0.contains(one)).map(|one| &one["metadata"]["name"]).collect();
+    assert_eq!(changed, ["orders-provisioning-watcher"]);
+    assert_eq!(after.pod("orders-provisioning-watcher")["automountServiceAccountToken"], false);
+    let folder = Folder::with(&[("old.yaml", "topics: { a: {} }"), ("new.yaml", "topics: { a: {}, b: {} }")]);
+    assert_eq!(folder.run(&["diff", "old.yaml", "new.yaml", "--fail-on", "restart"]).code, 0);
+}
+
+#[test]
+fn a_report_runs_once_and_nobody_waits_for_it() {
+    for (repair, name, retries) in [(false, "provisioning-report", 0), (true, "provisioning", 6)] {
+        let objects = platform(json!({ "provisioning": { "repair": repair } }));
+        let template = &objects.get("CronJob", "orders-provisioning")["spec"]["jobTemplate"];
+        assert_eq!(template["metadata"]["labels"]["app.kubernetes.io/name"], name);
+        assert_eq!(template["spec"]["backoffLimit"], retries);
+    }
+}
+
+#[test]
+fn the_command_that_prunes_knows_every_kind() {
+    let page = include_str!("../docs/provisioning.md");
+    let folders = std::fs::read_dir(project("templates")).expect("a folder").flatten();
+    let files = folders.flat_map(|folder| std::fs::read_dir(folder.path()).expect("a folder").flatten());
+    let head = regex::Regex::new(r"(?m)^apiVersion: (\S+)\nkind: (\S+)").expect("a pattern");
+    let kind = |text: String| head.captures(&text).map(|found| format!("{}/{}", &found[1], &found[2]));
+    let kinds: Vec<String> = files.filter_map(|file| kind(std::fs::read_to_string(file.path()).ok()?)).collect();
+    assert!(kinds.len() > 10, "{kinds:?}");
+    for kind in kinds {
+        assert!(pruned_kinds().iter().any(|one| one.ends_with(&kind)) || page.contains(&format!("`{kind}`")), "{kind}");
+    }
 }
 
 /// Topics, the place of the mistake in them, and the rule.

@@ -161,7 +161,12 @@ const RISKS: &[(&str, &str, &str, &str)] = &[
         "topic-removed",
         "`a.c` is deleted with all its messages",
     ),
-    ("", "teams: { a: { owns: [a.], topics: {}, users: {} } }", "owned-names", "`a.` now belong to a team"),
+    (
+        "",
+        "teams: { a: { owns: [a.], topics: {}, users: {}, deleteUnlisted: true } }",
+        "owned-names",
+        "`a.` now belong to a team",
+    ),
     (
         "ksql: { queries: { inline: 'CREATE STREAM a (b INT);' } }",
         "ksql: { queries: { inline: 'CREATE STREAM a (c INT);' } }",
@@ -244,6 +249,51 @@ fn permissions_can_be_turned_on_safely() {
     assert_eq!(between(&before, &open), []);
     let found = between(&before, SECURED);
     assert!(found.iter().any(|(rule, text)| rule == "new-authorizer" && text.contains("none exist yet")), "{found:?}");
+}
+
+#[test]
+fn what_goes_and_what_stays_is_named() {
+    let login = "authentication: { scramSha512: { secret: s, key: k } }";
+    let acls = |topic: &str| format!("acls: [{{ topic: {topic}, operations: [Read] }}]");
+    let user = |fields: &str| format!("users: {{ a.b: {{ {fields} }} }}");
+    let team = |name: &str, sections: &str| format!("teams: {{ {name}: {{ owns: [a.], {sections} }} }}");
+    let whole = user(&format!("{login}, {}", acls("a.x")));
+    for (old, new, expected) in [
+        (whole.clone(), String::new(), "access-stays: \"user `a.b` keeps its password and ACLs"),
+        (whole.clone(), user(login), "access-stays: \"user `a.b` keeps its ACLs"),
+        (whole.clone(), user(&acls("a.x")), "access-stays: \"user `a.b` keeps its password,"),
+        (whole.clone(), user(&format!("{login}, acls: []")), ""),
+        (whole.clone(), team("a", &whole), ""),
+        (user(&acls("a.x")), team("a", &user("acls: []")), "access-stays"),
+        (team("a", &whole), String::new(), "access-stays"),
+        (team("a", &whole), team("b", "users: {}"), "entry-removed: \"user `a.b` is deleted"),
+        (team("a", &whole), team("b", &whole), ""),
+        (String::new(), team("a", &user(&acls("payroll"))), "foreign-grant: \"user `a.b` gets Read on topic `payroll`"),
+        (team("a", &user(&acls("payroll"))), team("b", &user(&acls("payroll"))), ""),
+        (team("a", "topics: { a.x-changelog: {} }"), team("a", "topics: {}"), ""),
+    ] {
+        let values =
+            |more: &str| format!("external: {{ kafka: {{ bootstrap: 'k:9092' }} }}; topics: {{ t: {{}} }}; {more}");
+        let found: Vec<String> =
+            between(&values(&old), &values(&new)).iter().map(|(rule, text)| format!("{rule}: {text}")).collect();
+        let is_right = found.len() == usize::from(!expected.is_empty()) && found.concat().starts_with(expected);
+        assert!(is_right, "{old} -> {new}: {found:?}");
+    }
+}
+
+#[test]
+fn jobs_that_would_go_on_with_old_values_are_named() {
+    let values = |name: &str| {
+        format!("{{ name: {name}, external: {{ kafka: {{ bootstrap: 'k:9092' }} }}, topics: {{ t: {{}} }} }}")
+    };
+    let folder = Folder::with(&[("old.yaml", &values("a")), ("new.yaml", &values("b"))]);
+    let released = project("tests/releases/e6a9441/manifests/kraft.yaml").display().to_string();
+    for (old, command) in
+        [("old.yaml", "kubectl delete cronjob,deployment,job -n "), (&released, "kubectl delete cronjob/")]
+    {
+        let report = folder.run(&["diff", old, "new.yaml"]).stdout;
+        assert!(report.contains("data[leftover-job]") && report.contains(command), "{report}");
+    }
 }
 
 /// Changes that Kafka takes without harm.

@@ -63,6 +63,71 @@ fn a_change_of_one_team_runs_only_its_job() {
     }
 }
 
+/// Returns the patterns of topics that the team keeps, without those of Kafka Streams.
+fn kept(more: Value) -> Vec<String> {
+    let sweeping = json!({ "teams": { "shop": { "deleteUnlisted": true, "connectors": null } } });
+    let team = state(&platform(merged(&sweeping, &more)), "orders-provisioning-shop");
+    let all: Vec<String> = serde_json::from_value(team["settings"]["keep"]["topics"].clone()).expect("a list");
+    all.into_iter().filter(|pattern| !pattern.starts_with("*-")).collect()
+}
+
+#[test]
+fn topics_of_connectors_mirrors_and_queries_are_kept() {
+    let mirror = json!({ "connector.class": "MirrorSourceConnector", "source.cluster.alias": "old" });
+    let same_names = merged(&mirror, &json!({ "replication.policy.class": "a.IdentityReplicationPolicy" }));
+    for (config, patterns) in [
+        (
+            json!({ "topics": "audit, shop.in", "errors.deadletterqueue.topic.name": "shop.dlq" }),
+            &["shop.dlq", "shop.in"][..],
+        ),
+        (
+            json!({ "topic.prefix": "shop.db", "schema.history.internal.kafka.topic": "shop.h" }),
+            &["shop.db*", "shop.h"],
+        ),
+        (json!({ "topic.prefix": "shop", "database.user": "till-" }), &["shop*"]),
+        (json!({ "topic": "a", "transforms.route.replacement": "till-x$1" }), &["till-x*"]),
+        (json!({ "topic": "a", "transforms.route.replacement": "$3" }), &["*"]),
+        (json!({ "database": "shop" }), &["*"]),
+        (json!({ "topics.regex": ".*" }), &[]),
+        (merged(&mirror, &json!({ "source.cluster.alias": "shop" })), &["shop.*"]),
+        (merged(&same_names, &json!({ "topics": "audit|till-ab?" })), &["till-a*"]),
+        (same_names, &["*"]),
+        (mirror, &[]),
+    ] {
+        let config = merged(&json!({ "connector.class": "A" }), &config);
+        assert_eq!(kept(json!({ "connectors": { "a": { "config": config } } })), patterns, "{config}");
+    }
+    let query = "CREATE STREAM big WITH (KAFKA_TOPIC='shop.big') AS SELECT * FROM `till-all`;";
+    assert_eq!(kept(json!({ "ksql": { "queries": { "inline": query } } })), ["shop.big", "till-all"]);
+    let team = state(&platform(json!({ "teams": { "shop": { "schemas": {} } } })), "orders-provisioning-shop");
+    assert!(team["settings"]["keep"]["schemas"].as_array().expect("a list").contains(&json!("*-changelog-*")));
+}
+
+#[test]
+fn watchers_stay_small_and_start_without_a_secret() {
+    let team = |name: &str| {
+        let user = |number| {
+            let login = json!({ "scramSha512": { "secret": format!("{name}-{number}"), "key": "password" } });
+            (format!("{name}.{number}"), json!({ "authentication": login }))
+        };
+        json!({ "owns": [format!("{name}.")], "users": (0..500).map(user).collect::<Value>() })
+    };
+    let teams = json!({ "shop": team("shop"), "watcher": team("watcher") });
+    let objects = Objects::of(&json!({ "external": { "kafka": { "bootstrap": "k:9092" } }, "teams": teams }));
+    let optional = objects.of_kind("Deployment").map(|one| one.to_string().matches("\"optional\":true").count());
+    assert_eq!(optional.collect::<Vec<_>>(), [500, 500]);
+}
+
+#[test]
+fn the_platform_can_forbid_grants_outside_a_team() {
+    let values = "external: { kafka: { bootstrap: 'k:9092' } }\nprovisioning: { foreignGrants: forbid }\n";
+    for acl in ["topic: payroll", "topicPrefix: a", "group: '*'", "cluster: true"] {
+        let team =
+            format!("teams: {{ a: {{ owns: [a.], users: {{ a.b: {{ acls: [{{ {acl}, operations: [All] }}] }} }} }} }}");
+        mistaken(&format!("{values}{team}"), &format!("{{ {acl}"), "foreign-grant");
+    }
+}
+
 /// Values, the place of the mistake in their last line, the rule, and a part of the fix.
 const MISTAKES: &[(&str, &str, &str, &str)] = &[
     ("teams: { a: { owns: [a.], topics: { b: {} } } }", "b: {}", "foreign-entry", "begin with `a.`"),

@@ -98,6 +98,7 @@ fn rendered() -> BTreeSet<String> {
         let all = platform.instances.iter().flat_map(|instance| {
             instance.objects.iter().map(move |object| format!("{}/{}", instance.component, object.template))
         });
+        let all = all.chain([format!("provisioning/{}", platform.provisioning_index.template)]);
         all.chain(platform.monitoring.iter().map(|object| format!("monitoring/{}", object.template))).collect()
     };
     platforms().iter().flat_map(own).flat_map(|name| with_included(&name)).collect()

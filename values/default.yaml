@@ -16,7 +16,7 @@ kubernetes:
 
 # Version and edition of Confluent Platform.
 platform:
-  # Version of Confluent Platform for all components, such as `8.3.0`. The available features depend on it.
+  # Version of Confluent Platform for all components, such as `8.3.2`. The available features depend on it.
   version: 8.3.0
   # Images of brokers, controllers and Connect. The enterprise edition needs a license after 30 days.
   edition: community
@@ -1955,12 +1955,31 @@ provisioning:
   # When the CronJob runs, such as `0 3 * * *`. Empty: only when you start it, with `kubectl create job
   # --from=cronjob/NAME NEW-NAME`.
   schedule: ""
-  # The CronJob corrects what others have changed. `false`: it only reports that, and fails.
+  # Jobs and the CronJob correct drift: what others have changed. `false`: a Job applies only the entries that
+  # have changed in the values, and the CronJob reports drift and fails.
   repair: false
   # Bytes per second that each broker may copy at most while replicas move.
   moveThrottle: 50Mi
   # A run that would delete more than this deletes nothing, and fails.
   maxDeletions: 5
+  # The compacted topic that records what was applied. No two platforms may share it. Unset:
+  # `__cpgen-provisioning-NAME`, on an external Kafka `__cpgen-provisioning-NAME_NAMESPACE`.
+  recordTopic: null
+  # What happens if a team grants access outside its prefixes.
+  foreignGrants: warn
+  # The pod that applies a revert of the values, and a new password in a Secret.
+  watcher:
+    # Deploy it. `false`: a revert and a new password take effect only when a Job runs.
+    enabled: true
+    # CPU and memory.
+    resources:
+      # Resources that are reserved on the node. The memory request defaults to the limit.
+      requests:
+        cpu: 10m
+      # Maximum that the container may use. There is no CPU limit by default, because throttling increases
+      # latency.
+      limits:
+        memory: 384Mi
   # CPU and memory of the main container.
   resources:
     # Resources that are reserved on the node. The memory request defaults to the limit.

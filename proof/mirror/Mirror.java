@@ -1,3 +1,7 @@
+package mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +35,10 @@ public class Mirror {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final List<String> TOPICS = List.of(
             "_confluent-ksql-a_command_topic", "_schemas", "a-connect-configs", "cpgen-probe", "orders", "stock-internal");
-    private static final Instant DEADLINE = Instant.now().plusSeconds(600);
+    private static Instant deadline;
 
     public static void main(String[] args) {
+        deadline = Instant.now().plusSeconds(600);
         try {
             fill(startCluster(args[0], 1));
             String target = startCluster(args[0], 2);
@@ -82,7 +87,7 @@ public class Mirror {
             long end = 0;
             for (String key : List.of("first", "aborted", "last")) {
                 var record = new ProducerRecord<>(ORDERS.topic(), key, key.equals("last") ? null : new byte[] {0, -1});
-                record.headers().add("trace", "abc-123".getBytes());
+                record.headers().add("trace", "abc-123".getBytes(UTF_8));
                 producer.beginTransaction();
                 end = producer.send(record).get().offset() + 1;
                 if (key.equals("aborted")) producer.abortTransaction();
@@ -111,11 +116,11 @@ public class Mirror {
         Map<String, Object> config = Map.of("bootstrap.servers", target, "auto.offset.reset", "earliest");
         try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(List.of(ORDERS));
-            while (Instant.now().isBefore(DEADLINE)) {
+            while (Instant.now().isBefore(deadline)) {
                 for (var record : consumer.poll(Duration.ofSeconds(1))) {
                     byte[] trace = record.headers().lastHeader("trace").value();
                     String value = Arrays.toString(record.value());
-                    System.out.println("seen: " + record.key() + " " + value + " trace=" + new String(trace));
+                    System.out.println("seen: " + record.key() + " " + value + " trace=" + new String(trace, UTF_8));
                     if (record.value() == null) return;
                 }
             }
@@ -126,7 +131,7 @@ public class Mirror {
         try (var admin = Admin.create(Map.<String, Object>of("bootstrap.servers", target))) {
             // The translated offset grows until it reaches the end of the copy.
             long offset = -1;
-            while (offset < 2 && Instant.now().isBefore(DEADLINE)) {
+            while (offset < 2 && Instant.now().isBefore(deadline)) {
                 Thread.sleep(200);
                 var offsets = admin.listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata();
                 OffsetAndMetadata committed = offsets.get().get(ORDERS);

@@ -1,5 +1,10 @@
 import java.io.FileInputStream;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Properties;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import kafka.tools.StorageTool;
@@ -18,8 +23,17 @@ public class Nodes {
             KafkaRaftServer server = new KafkaRaftServer(KafkaConfig.fromProps(properties, false), Time.SYSTEM);
             new Thread(server::startup).start();
         }
-        while (System.in.read() >= 0) {}
+        while (System.in.read() >= 0) countRequests(Path.of(files[0]).resolveSibling("requests"));
         Runtime.getRuntime().halt(0);
+    }
+
+    /** Writes a line `API COUNT` for each kind of request that the nodes have got. */
+    private static void countRequests(Path file) throws Exception {
+        MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+        StringBuilder text = new StringBuilder();
+        for (ObjectName name : beans.queryNames(new ObjectName("kafka.network:name=RequestsPerSec,*"), null))
+            text.append(name.getKeyProperty("request") + " " + beans.getAttribute(name, "Count") + "\n");
+        Files.move(Files.writeString(file.resolveSibling("requests.new"), text), file);
     }
 
     /** Prepares the disk of a node. The tool ends the process unless it is stopped. */

@@ -1,5 +1,6 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -93,21 +94,24 @@ public class Registry {
                 if (versions == null) throw new Problem(40401, "Subject '" + name + "' not found.");
                 int wanted = path[3].equals("latest") ? versions.lastKey() : Integer.parseInt(path[3]);
                 if (!versions.containsKey(wanted)) throw new Problem(40402, "Version " + wanted + " not found.");
-                return Map.of(
-                        "subject",
-                        name,
-                        "version",
-                        wanted,
-                        "schema",
-                        versions.get(wanted).get("schema"));
+                return described(name, wanted);
+            case "GET subjects 3":
+                return versions.keySet();
+            case "GET subjects 5":
+                // The id of a schema is the position of its subject.
+                return referrers(name).stream()
+                        .map(List.copyOf(SUBJECTS.keySet())::indexOf)
+                        .toList();
+            case "GET schemas 4":
+                return List.of(Map.of("subject", List.copyOf(SUBJECTS.keySet()).get(Integer.parseInt(path[2]))));
             case "POST subjects 2":
                 parsed(request);
                 if (versions == null) throw new Problem(40401, "Subject '" + name + "' not found.");
                 if (version(versions, request) == 0) throw new Problem(40403, "Schema not found");
-                return Map.of("subject", name, "version", version(versions, request));
+                return described(name, version(versions, request));
             case "POST subjects 3":
                 return register(name, request);
-            case "POST compatibility 5":
+            case "POST compatibility 4":
                 List<String> messages = conflicts(name, request);
                 return Map.of("is_compatible", messages.isEmpty(), "messages", messages);
             case "DELETE subjects 2":
@@ -115,6 +119,18 @@ public class Registry {
             default:
                 throw new Problem(404, "HTTP 404 Not Found");
         }
+    }
+
+    private static Object described(String name, int version) {
+        ObjectNode schema = SUBJECTS.get(name).get(version).deepCopy();
+        return schema.put("subject", name).put("version", version);
+    }
+
+    private static List<String> referrers(String name) {
+        return SUBJECTS.keySet().stream()
+                .filter(other -> SUBJECTS.get(other).values().stream()
+                        .anyMatch(schema -> schema.findValuesAsText("subject").contains(name)))
+                .toList();
     }
 
     private static Object register(String name, JsonNode request) throws Problem {
@@ -139,17 +155,11 @@ public class Registry {
 
     private static Object delete(String name) throws Problem {
         if (!SUBJECTS.containsKey(name)) throw new Problem(40401, "Subject '" + name + "' not found.");
-        for (Map.Entry<String, TreeMap<Integer, JsonNode>> other : SUBJECTS.entrySet()) {
-            for (JsonNode schema : other.getValue().values()) {
-                for (JsonNode reference : schema.path("references")) {
-                    if (reference.get("subject").asText().equals(name))
-                        throw new Problem(
-                                42206,
-                                "One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=" + name
-                                        + ",version=1}.");
-                }
-            }
-        }
+        if (!referrers(name).isEmpty())
+            throw new Problem(
+                    42206,
+                    "One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=" + name
+                            + ",version=1}.");
         return SUBJECTS.remove(name).keySet();
     }
 

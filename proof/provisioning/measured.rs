@@ -75,6 +75,14 @@ pub fn works(line: Line) {
     });
     agrees(&mut platform, &metrics);
     deletes(&platform, &metrics);
+    if matches!(line, Line::V8) {
+        platform.start_share_consumer("shop", "shared");
+        let lag = "kminion_kafka_consumer_group_topic_lag";
+        metrics.wait("the lag of a share group", |own, page| {
+            platform.fill("shop", 100);
+            own.of(page, lag, "shared").is_some()
+        });
+    }
     platform.stop_brokers();
     metrics.wait("brokers that are away", |own, page| own.value(page, UP) == Some(0.0));
     metrics.wait_for_probe(FAILED, 0.0);
@@ -86,10 +94,7 @@ pub fn works(line: Line) {
 
 /// The program and Kafka's tool find the same lag.
 fn agrees(platform: &mut Platform, metrics: &Metrics) {
-    let run = |name: &str, args: &str| {
-        let run = platform.run(name, args);
-        assert_eq!(run.code, 0, "{name} {args}\n{}{}", run.stdout, run.stderr);
-    };
+    let run = |name: &str, args: &str| platform.must(name, args);
     run("kafka-topics", "--create --topic shop --partitions 2 --replication-factor 3");
     platform.fill("shop", 1000);
     for (group, offset) in

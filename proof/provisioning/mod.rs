@@ -1,8 +1,11 @@
 //! The Java program makes topics, users, connectors, schemas and queries of real servers what its state says, and measures
 //! consumer groups as Kafka's own tools do.
 
+mod histories;
+mod lifecycle;
 mod measured;
 mod platform;
+mod pod;
 mod rendered;
 
 use std::fs;
@@ -13,12 +16,17 @@ use std::thread;
 
 use serde_json::{Value, json};
 
-use crate::real::build::{Line, libraries};
+use crate::real::build::Line;
 use crate::support::binary::{Folder, finish, project};
+use histories::random_histories_end_in_the_last_values;
+use lifecycle::the_second_day_does_no_harm;
 use platform::{Platform, check};
+use pod::Manifests;
 
 trials![
-    the_jar_is_that_of_its_source,
+    the_jars_are_those_of_their_checked_source,
+    the_second_day_does_no_harm,
+    random_histories_end_in_the_last_values,
     kafka_3_9_becomes_what_the_state_says,
     kafka_4_3_becomes_what_the_state_says,
     thousands_of_topics_take_few_requests,
@@ -26,21 +34,16 @@ trials![
     consumer_groups_of_kafka_4_3_are_measured,
 ];
 
-/// The program as cpgen renders it.
-const JAR: &str = "templates/provisioning/cpgen.jar";
-
-fn the_jar_is_that_of_its_source() {
-    let folder = Folder::new();
-    let made = folder.0.join("cpgen.jar");
-    let libraries = libraries(Line::V7).expect("the jars are there");
-    let mut build = Command::new(project("java/build"));
-    let status = build.arg(libraries.trim_end_matches("/*")).arg(&made).status().expect("the build runs");
-    assert!(status.success());
-    if std::env::var_os("CPGEN_BLESS").is_some() {
-        fs::copy(&made, project(JAR)).expect("the jar is written");
+/// Maven runs the formatter, the linter and the unit tests too.
+fn the_jars_are_those_of_their_checked_source() {
+    let mut maven = Command::new("mvn");
+    let output = maven.args(["--batch-mode", "verify"]).current_dir(project("java")).output().expect("mvn runs");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+    for name in ["provisioning", "monitoring", "kraft"] {
+        let jars = [format!("java/target/cpgen-{name}.jar"), format!("templates/{name}/cpgen.jar")];
+        let [made, committed] = jars.map(|jar| classes(&project(&jar)));
+        assert!(made == committed, "the jar of {name} differs: run java/build with JDK 17");
     }
-    let is_equal = classes(&made) == classes(&project(JAR));
-    assert!(is_equal, "CPGEN_BLESS=1 cargo test --test proof -- provisioning writes {JAR} from java/");
 }
 
 /// Returns the files in a jar. Its own bytes depend on the version of zlib.
@@ -70,6 +73,7 @@ fn consumer_groups_of_kafka_4_3_are_measured() {
     measured::works(Line::V8);
 }
 
+/// The states here have format 1, and so no record.
 fn becomes_what_the_state_says(line: Line) {
     let mut platform = Platform::start(line, 3);
     create(&mut platform);
@@ -182,11 +186,14 @@ fn create(platform: &mut Platform) {
         statements: 2 created, 0 changed, 0 deleted, 0 unchanged, 2 failed",
     );
     platform.want(&wanted(platform));
-    platform.finds(&["--report"], 0, &format!("{REPORTS}{UNCHANGED}"));
+    platform.reports(0, &no_difference());
     platform.says(0, UNCHANGED);
 }
 
-const REPORTS: &str = "This run changes nothing. It reports what differs.\n";
+fn no_difference() -> String {
+    UNCHANGED.replace("0 created, 0 changed, 0 deleted,", "would create 0, change 0, delete 0;")
+}
+
 const UNCHANGED: &str = "
     topics: 0 created, 0 changed, 0 deleted, 2 unchanged, 0 failed
     users: 0 created, 0 changed, 0 deleted, 2 unchanged, 0 failed
@@ -230,9 +237,19 @@ fn repair(platform: &Platform) {
         connectors: 0 created, 0 changed, 0 deleted, 1 unchanged, 0 failed
         schemas: 0 created, 0 changed, 0 deleted, 2 unchanged, 0 failed
         statements: 0 created, 0 changed, 0 deleted, 2 unchanged, 0 failed";
-    platform.finds(&["--report"], 1, &format!("{REPORTS}{differences}"));
+    platform.reports(
+        1,
+        "topic orders: would change retention.ms 5 to 86400000, max.message.bytes 99 to default
+        user shop: would get a new password
+        user older: would get a new password
+        topics: would create 0, change 1, delete 0; 1 unchanged, 0 failed
+        users: would create 0, change 2, delete 0; 0 unchanged, 0 failed
+        connectors: would create 0, change 0, delete 0; 1 unchanged, 0 failed
+        schemas: would create 0, change 0, delete 0; 2 unchanged, 0 failed
+        statements: would create 0, change 0, delete 0; 2 unchanged, 0 failed",
+    );
     platform.says(0, differences);
-    platform.finds(&["--report"], 0, &format!("{REPORTS}{UNCHANGED}"));
+    platform.reports(0, &no_difference());
 }
 
 fn change(platform: &Platform) {
@@ -261,11 +278,9 @@ fn change(platform: &Platform) {
         connector lines: running to paused
         connector failing: created
         connector failing: restarted, because task 0 failed: java.nio.file.NoSuchFileException: /nowhere/file
-        connector failing: restarted, because task 0 failed: java.nio.file.NoSuchFileException: /nowhere/file
-        connector failing: restarted, because task 0 failed: java.nio.file.NoSuchFileException: /nowhere/file
         connector failing FAILED: task 0 failed: java.nio.file.NoSuchFileException: /nowhere/file. 3 restarts did not help: look at the logs of Connect.
         schema carts FAILED: Schema being registered is incompatible with an earlier schema for subject \"carts\", details: [{errorType:'READER_FIELD_MISSING_DEFAULT_VALUE', description:'The field 'weight' at path '/fields' in the new schema has no default value and is missing in the old schema'}]. Correct the values.
-        statement 2 FAILED: it has changed after it ran: CREATE STREAM LARGE AS SELECT * FROM CARTS;. Write the old text again, and add a statement at the end that changes the result.
+        statement 2 FAILED: it has changed after it ran. Restore its text from Git, and add a statement at the end that changes the result.
         statement 3 FAILED: it follows statement 2, which failed.
         topics: 0 created, 1 changed, 0 deleted, 0 unchanged, 1 failed
         users: 0 created, 1 changed, 0 deleted, 1 unchanged, 0 failed
@@ -275,12 +290,9 @@ fn change(platform: &Platform) {
     );
 }
 
-/// A team's Job deletes entries that its state does not list, except topics of Kafka Streams. `cpgen import` finds the users
-/// before.
+/// Without a record, a team's Job only reports what its state does not list. `cpgen import` finds these users.
 fn own(platform: &Platform) {
-    for topic in ["till.old", "till.app-sums-changelog"] {
-        assert_eq!(platform.run("kafka-topics", &format!("--create --topic {topic}")).code, 0);
-    }
+    platform.must("kafka-topics", "--create --topic till.old");
     let acl =
         "--add --allow-principal User:CN=till.a,O=x --operation Read --group till --resource-pattern-type prefixed";
     assert_eq!(platform.run("kafka-acls", acl).code, 0);
@@ -296,37 +308,32 @@ fn own(platform: &Platform) {
     ] {
         assert!(imported.stdout.contains(part), "{part}{}\n{}", imported.stdout, printed.concat());
     }
-    let mut state = json!({
-        "topics": { "till.new": {} },
-        "settings": {
-            "maxDeletions": 2,
-            "owns": { "topics": ["till."], "users": ["User:till.", "User:CN=till."], "connectors": ["till."] },
-        },
-    });
-    platform.want(&state);
-    let refused = "FAILED: This run would delete 3 entries, and provisioning.maxDeletions allows 2. Nothing is changed. If all of them may go, write a higher number: till.old, User:CN=till.a,O=x, User:till.b.";
-    platform.finds(&[], 1, refused);
-    state["settings"]["maxDeletions"] = json!(3);
-    platform.want(&state);
+    let owns = json!({ "topics": ["till."], "users": ["User:till.", "User:CN=till."], "connectors": ["till."] });
+    platform.want(&json!({ "topics": { "till.new": {} }, "settings": { "owns": owns } }));
+    let stays =
+        "not listed, and stays: the record does not show that the team has listed it. `state: absent` deletes it.";
     platform.says(
         0,
-        "topic till.new: created
-        topic till.old: deleted
-        user CN=till.a,O=x: ACLs removed: allow read on group till*
-        user till.b: quotas: producer_byte_rate 10485760 to none
-        topics: 1 created, 0 changed, 1 deleted, 0 unchanged, 0 failed
-        users: 0 created, 0 changed, 2 deleted, 0 unchanged, 0 failed
-        connectors: 0 created, 0 changed, 0 deleted, 0 unchanged, 0 failed",
+        &format!(
+            "topic till.new: created
+            topic till.old: {stays}
+            user CN=till.a,O=x: {stays}
+            user till.b: {stays}
+            topics: 1 created, 0 changed, 0 deleted, 0 unchanged, 0 failed
+            users: 0 created, 0 changed, 0 deleted, 0 unchanged, 0 failed
+            connectors: 0 created, 0 changed, 0 deleted, 0 unchanged, 0 failed"
+        ),
     );
-    let topics = platform.shows("kafka-topics", "--list", |all| !all.contains("till.old"));
-    assert!(topics.contains("till.app-sums-changelog"), "{topics}");
 }
 
-/// The program is killed while replicas move. The next run continues, and removes the throttle.
+/// The program is killed while replicas move. The next run continues, and removes its own throttle only.
 fn interrupt(platform: &Platform) {
     platform.fill("orders", 30_000);
     let topics = json!({ "orders": { "partitions": 2, "replicas": 3 } });
-    platform.want(&json!({ "topics": topics }));
+    let rate = "leader.replication.throttled.rate";
+    platform.must("kafka-configs", &format!("--alter --broker 3 --add-config {rate}=2000000"));
+    let record = json!({ "topic": "moves", "leaseSeconds": 5 });
+    platform.want(&json!({ "topics": topics, "settings": { "record": record } }));
     let mut program = platform.program(&[]).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("java starts");
     let lines = BufReader::new(program.stdout.take().expect("it is piped")).lines().map_while(Result::ok);
     let moves = lines.into_iter().find(|line| line.contains("replicas"));
@@ -336,13 +343,16 @@ fn interrupt(platform: &Platform) {
     let describe = "--describe --entity-type topics --entity-name orders";
     platform.shows("kafka-configs", describe, |all| all.contains("throttled"));
 
-    platform.want(&json!({ "topics": topics, "settings": { "moveThrottle": 1_000_000_000 } }));
+    platform.want(&json!({ "topics": topics, "settings": { "record": record, "moveThrottle": 1_000_000_000 } }));
     platform.says(
         0,
         "topic orders: replicas are in place, throttle removed
         topics: 0 created, 1 changed, 0 deleted, 0 unchanged, 0 failed",
     );
     platform.shows("kafka-configs", describe, |all| !all.contains("throttled"));
+    let brokers = platform.must("kafka-configs", "--describe --entity-type brokers");
+    let rates: Vec<&str> = brokers.lines().filter(|line| line.contains("throttled")).collect();
+    assert!(matches!(rates[..], [only] if only.contains(rate)), "{brokers}");
     platform.shows("kafka-topics", "--describe --topic orders", |all| all.contains("ReplicationFactor: 3"));
 }
 
@@ -355,63 +365,60 @@ fn delete(platform: &Platform) {
         "connectors": { "lines": connector },
         "schemas": { "all": absent, "carts": absent },
     });
+    platform.want(&state);
+    platform.says(
+        1,
+        "FAILED: This run would delete 6 entries, and provisioning.maxDeletions allows 4. Nothing is changed. If all of them may go, write a higher number: orders, User:older, User:shop, lines, all, carts.",
+    );
+    // Access goes even while Connect is down, also that of a user with two mechanisms.
+    platform.must("kafka-configs", "--alter --user shop --add-config SCRAM-SHA-256=[password=other]");
     let mut without_connect = state.clone();
-    without_connect["settings"] = json!({ "maxDeletions": 6 });
+    without_connect["settings"] = json!({ "maxDeletions": 6, "waitSeconds": 15 });
     without_connect["connect"] = json!({ "main": { "url": "http://127.0.0.1:1" } });
     platform.want(&without_connect);
-    let stays = "it is not deleted, because this run cannot count all entries that would go. Run it again.";
-    platform.finds(
-        &[],
+    let stays = "it is not deleted while this run cannot count all entries that would go.";
+    platform.says(
         1,
         &format!(
             "connector lines FAILED: http://127.0.0.1:1 does not answer. Look at the logs of the server if this lasts.
             topic orders FAILED: {stays}
-            user older FAILED: {stays}
-            user shop FAILED: {stays}
+            user shop: SCRAM-SHA-256 login removed
+            user shop: SCRAM-SHA-512 login removed
+            user older: SCRAM-SHA-256 login removed
+            user shop: ACLs removed: allow read on topic shop.*; allow write on topic shop.*
             schema all FAILED: {stays}
             schema carts FAILED: {stays}
             topics: 0 created, 0 changed, 0 deleted, 1 unchanged, 1 failed
-            users: 0 created, 0 changed, 0 deleted, 0 unchanged, 2 failed
+            users: 0 created, 0 changed, 2 deleted, 0 unchanged, 0 failed
             connectors: 0 created, 0 changed, 0 deleted, 0 unchanged, 1 failed
             schemas: 0 created, 0 changed, 0 deleted, 0 unchanged, 2 failed"
         ),
     );
     platform.want(&state);
-    platform.finds(
-        &[],
-        1,
-        "FAILED: This run would delete 6 entries, and provisioning.maxDeletions allows 4. Nothing is changed. If all of them may go, write a higher number: orders, User:older, User:shop, lines, all, carts.",
-    );
-    let mut state = state;
-    state["settings"] = json!({ "maxDeletions": 6 });
-    platform.want(&state);
     platform.says(
         0,
         "topic orders: deleted
-        user shop: login removed
-        user older: login removed
-        user shop: ACLs removed: allow read on topic shop.*; allow write on topic shop.*
         connector lines: deleted
         schema all: deleted
         schema carts: deleted
         topics: 0 created, 0 changed, 1 deleted, 1 unchanged, 0 failed
-        users: 0 created, 0 changed, 2 deleted, 0 unchanged, 0 failed
+        users: 0 created, 0 changed, 0 deleted, 2 unchanged, 0 failed
         connectors: 0 created, 0 changed, 1 deleted, 0 unchanged, 0 failed
         schemas: 0 created, 0 changed, 2 deleted, 0 unchanged, 0 failed",
     );
 }
 
 fn thousands_of_topics_take_few_requests() {
-    let platform = Platform::start(Line::V8, 1);
+    let mut platform = Platform::start(Line::V8, 1);
     let all = |config: Value| -> Value {
         (0..5000).map(|number| (format!("topic-{number}"), json!({ "partitions": 1, "config": config }))).collect()
     };
     for config in [json!({}), json!({ "retention.ms": "5" })] {
-        platform.want(&json!({ "topics": all(config) }));
-        // If a busy broker answers too late, topics fail. Kubernetes repeats the Job then.
-        let is_done = (0..3).any(|_| finish(platform.program(&[]), b"").code == 0);
-        assert!(is_done, "three runs failed");
-        let unchanged = "topics: 0 created, 0 changed, 0 deleted, 5000 unchanged, 0 failed";
-        platform.finds(&["--report"], 0, &format!("{REPORTS}{unchanged}"));
+        let manifests = Manifests::of(&platform, &json!({ "topics": all(config) }));
+        manifests.job("").ends(0, &["0 failed"]);
+        platform.shows("kafka-configs", "--describe --topic topic-999", |_| true);
+        manifests.cron_job("").ends(0, &["topics: would create 0, change 0, delete 0; 5000 unchanged, 0 failed"]);
     }
+    let writes = platform.requests(&["CreateTopics", "IncrementalAlterConfigs", "DescribeConfigs", "Produce"]);
+    assert!((20..1000).contains(&writes), "{writes} requests");
 }

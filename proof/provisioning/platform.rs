@@ -1,7 +1,9 @@
 //! Kafka with three brokers, Connect, Schema Registry and ksqlDB as processes of this machine.
 
+use std::io::Write;
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicU8, Ordering};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -31,7 +33,8 @@ impl Platform {
     /// Begins to start the brokers, and does not wait for them.
     pub fn start(line: Line, brokers: u32) -> Platform {
         let [.., high, low] = std::process::id().to_be_bytes();
-        let address = format!("127.{high}.{low}.{}", line.platform().replace('.', ""));
+        static PLATFORMS: AtomicU8 = AtomicU8::new(100);
+        let address = format!("127.{high}.{low}.{}", PLATFORMS.fetch_add(1, Ordering::Relaxed));
         let mut platform = Platform { line, address, folder: Folder::new(), brokers, processes: Vec::new() };
         platform.start_brokers();
         let address = &platform.address;
@@ -95,6 +98,9 @@ offsets.topic.replication.factor=1
 offsets.topic.num.partitions=1
 transaction.state.log.replication.factor=1
 transaction.state.log.min.isr=1
+share.coordinator.state.topic.replication.factor=1
+share.coordinator.state.topic.min.isr=1
+share.coordinator.state.topic.num.partitions=1
 "
         )
     }
@@ -160,11 +166,7 @@ status.storage.partitions=1
     }
 
     fn wait_for(&self, port: u16) {
-        let end = Instant::now() + PATIENCE;
-        while TcpStream::connect((self.address.as_str(), port)).is_err() {
-            assert!(Instant::now() < end, "nothing listens on {}:{port}", self.address);
-            sleep(Duration::from_millis(100));
-        }
+        until(&format!("{}:{port}", self.address), || TcpStream::connect((self.address.as_str(), port)).is_ok());
     }
 
     fn java(&self, jars: &str) -> Command {
@@ -219,7 +221,7 @@ status.storage.partitions=1
         let login = format!(
             "{SASL}\nsasl.mechanism=SCRAM-SHA-512\nsasl.jaas.config={SCRAM} username={user} password={password};\n"
         );
-        self.folder.write("user.properties", login);
+        self.folder.write("user.properties", format!("bootstrap.servers={}:8001\n{login}", self.address));
         let mut tool = self.tool("kafka-console-producer");
         tool.args(["--bootstrap-server", &format!("{}:8001", self.address), "--topic", topic, "--producer.config"]);
         tool.arg(self.path("user.properties"));
@@ -277,30 +279,35 @@ status.storage.partitions=1
         }
     }
 
-    /// Returns one of the programs in the jar.
-    fn own(&self, class: &str) -> Command {
-        let mut java = self.java(&format!("{}:", project(super::JAR).display()));
+    /// Returns one of the programs, from the jar of its component.
+    fn own(&self, component: &str, class: &str) -> Command {
+        let mut java = self.java(&format!("{}:", project(&format!("templates/{component}/cpgen.jar")).display()));
         java.args(["-Dlog4j2.level=OFF", class]);
         java
     }
 
     /// Returns the program with the wanted state.
     pub fn program(&self, flags: &[&str]) -> Command {
-        let mut java = self.own("dev.cpgen.Provision");
-        java.args(["--state", &self.path("state"), "--client", &self.path("client.properties")]).args(flags);
+        self.provision("state", flags)
+    }
+
+    /// Returns the program with the state in a folder.
+    pub fn provision(&self, folder: &str, flags: &[&str]) -> Command {
+        let mut java = self.own("provisioning", "dev.cpgen.Provision");
+        java.args(["--state", &self.path(folder), "--client", &self.path("client.properties")]).args(flags);
         java
     }
 
     /// Lists the disks whose free space is below `share` of their size.
     pub fn disks(&self, share: &str) -> Run {
-        let mut java = self.own("dev.cpgen.Disks");
+        let mut java = self.own("kraft", "dev.cpgen.Disks");
         java.args([&self.path("client.properties"), share]);
         finish(java, b"")
     }
 
     /// Starts the program that measures consumer groups, and serves metrics on a port.
     pub fn start_monitor(&mut self, port: u16) {
-        let mut java = self.own("dev.cpgen.Monitor");
+        let mut java = self.own("monitoring", "dev.cpgen.Monitor");
         java.args(["--port", &port.to_string(), "--settings", &self.path("settings.json")]);
         java.args(["--client", &self.path("client.properties")]);
         self.add(&mut java);
@@ -314,16 +321,49 @@ status.storage.partitions=1
         self.add(&mut tool);
     }
 
+    /// Starts a member of a share group.
+    pub fn start_share_consumer(&mut self, topic: &str, group: &str) {
+        let mut tool = self.java("");
+        tool.args(["org.apache.kafka.tools.consumer.ConsoleShareConsumer", "--topic", topic, "--group", group]);
+        tool.args(["--bootstrap-server", &format!("{}:9001", self.address)]);
+        self.add(tool.args(["--command-config", &self.path("client.properties")]));
+    }
+
+    /// Runs a command of Kafka that must succeed.
+    pub fn must(&self, name: &str, args: &str) -> String {
+        self.wait_for(9001);
+        let run = self.run(name, args);
+        assert_eq!(run.code, 0, "{name} {args}\n{}{}", run.stdout, run.stderr);
+        run.stdout
+    }
+
+    /// Returns how many requests of these kinds the brokers have got. It can be called once.
+    pub fn requests(&mut self, apis: &[&str]) -> u64 {
+        self.processes[0].stdin.as_mut().expect("it is piped").write_all(b"\n").expect("the brokers run");
+        until("the numbers of requests", || self.folder.has("requests"));
+        let text = self.folder.read("requests");
+        let counts = text.lines().filter_map(|line| line.split_once(' ')).filter(|(api, _)| apis.contains(api));
+        counts.map(|(_, count)| count.parse::<u64>().expect("a number")).sum()
+    }
+
     /// Runs the program, and checks its code and its lines. Lines about waiting depend on the machine.
     pub fn says(&self, code: i32, expected: &str) {
         check(finish(self.program(&[]), b""), code, expected);
     }
 
-    /// Checks a run that changes nothing. It is repeated until all brokers know of earlier changes.
-    pub fn finds(&self, flags: &[&str], code: i32, expected: &str) {
-        let run = || finish(self.program(flags), b"");
-        let known = (0..10).map(|_| run()).find(|run| lines(&run.stdout) == lines(expected));
-        check(known.unwrap_or_else(run), code, expected);
+    /// Checks a run with `--report`.
+    pub fn reports(&self, code: i32, expected: &str) {
+        let expected = format!("This run changes nothing. It reports what differs.\n{expected}");
+        check(finish(self.program(&["--report"]), b""), code, &expected);
+    }
+}
+
+/// Waits for something that another process does.
+pub fn until(what: &str, is_there: impl Fn() -> bool) {
+    let end = Instant::now() + PATIENCE;
+    while !is_there() {
+        assert!(Instant::now() < end, "waited in vain for {what}");
+        sleep(Duration::from_millis(100));
     }
 }
 

@@ -31,7 +31,9 @@ fn objects() -> Objects {
 }
 
 /// Returns a text of a pod with the folders and addresses of this machine.
-fn here(platform: &Platform, text: &str) -> String {
+pub fn here(platform: &Platform, text: &str) -> String {
+    let text = text.replace("/tmp/login-", &platform.path("login-"));
+    let text = text.replace("orders-ksql:", &format!("{}:", platform.address));
     let text = text.replace("/etc/cpgen", &platform.path("etc"));
     text.replace("orders-schema-registry:", &format!("{}:", platform.address))
         .replace("orders-connect:", &format!("{}:", platform.address))

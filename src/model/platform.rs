@@ -43,6 +43,9 @@ pub struct Platform {
     /// Objects for the whole platform, below `templates/monitoring`.
     #[serde(skip)]
     pub monitoring: Vec<TemplateObject>,
+    /// The list of current provisioning Jobs. Every platform has it, so that leftover Jobs learn that they are.
+    #[serde(skip)]
+    pub provisioning_index: TemplateObject,
     /// The user's patches for rendered objects.
     #[serde(skip)]
     pub patches: Vec<PlacedPatch>,
@@ -108,6 +111,7 @@ pub fn resolve(
         pull_secrets: values.images.pull_secrets.iter().map(|secret| secret.0.clone()).collect(),
         pull_policy: values.images.pull_policy,
         extra: values.extra.clone(),
+        provisioning_index: super::component::provisioning::index(&context, &instances),
         instances,
         monitoring,
         patches: patches(values, tree),

@@ -7,6 +7,8 @@ spec:
  suspend: {{ object.suspend }}
  concurrencyPolicy: Forbid
  jobTemplate:
+  metadata:
+   labels: {{ object.jobLabels | json }}
   spec:
    backoffLimit: {{ object.backoffLimit }}
    ttlSecondsAfterFinished: {{ object.ttlSecondsAfterFinished }}

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes topics, users, connectors and schemas as the values want them, and ends. Its arguments are those of the program.
+# Makes topics, users, connectors and schemas as the values want them. Its arguments are those of the program.
 # SIGTERM must end the script while it is still the container's first process.
 trap 'exit 143' TERM
 set -eu
@@ -14,6 +14,8 @@ login_properties() {
   done </tmp/client.properties
 }
 
+# The watcher's container keeps this folder when it restarts.
+rm -f /tmp/ready
 configure client.properties
 for file in "$config"/login-*.properties; do
   [ ! -e "$file" ] || (umask 077 && login_properties "$file" >"/tmp/${file##*/}")

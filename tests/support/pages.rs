@@ -104,3 +104,9 @@ impl Block<'_> {
         commands
     }
 }
+
+/// Returns the kinds in the documented command that prunes: `apps/v1/Deployment`.
+pub fn pruned_kinds() -> Vec<&'static str> {
+    let (_, list) = include_str!("../../docs/provisioning.md").split_once("kinds='").expect("the page has the list");
+    list.split('\'').next().expect("the list").split_whitespace().collect()
+}

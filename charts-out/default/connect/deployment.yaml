@@ -38,7 +38,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "050e134b27c53ab7c27235134b8b36d8"
+        cpgen.dev/config-checksum: "2c95b881e3f89aa0a1724a1c55ee350f"
     spec:
       serviceAccountName: cp-connect
       automountServiceAccountToken: false

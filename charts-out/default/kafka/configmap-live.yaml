@@ -12,6 +12,7 @@ metadata:
     app.kubernetes.io/managed-by: cpgen
   annotations:
     cpgen.dev/reload: live
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   controllers: |
     cp-kraft-0.cp-kraft-headless:9093
@@ -92,6 +93,15 @@ data:
     set -u
     . /etc/cpgen/live/gate.sh
 
+    # is_last: whether all other brokers and all controllers or ZooKeeper servers are gone, as when the namespace is deleted.
+    is_last() {
+      local peer own=${HOSTNAME}.
+      [ -s /etc/cpgen/live/controllers ] || [ -s /etc/cpgen/live/zookeeper ] || return 1
+      while read -r peer; do
+        [[ $peer == "$own"* ]] || ! is_open "${peer%:*}" "${peer##*:}" || return 1
+      done < <(cat /etc/cpgen/live/{controllers,zookeeper,brokers} 2>/dev/null)
+    }
+
     is_open 127.0.0.1 "$CPGEN_READY_PORT" || exit 0
     [ -e /tmp/without-jolokia ] && exit 0
     offline=$(value 127.0.0.1 kafka.log:type=LogManager,name=OfflineLogDirectoryCount)
@@ -101,5 +111,6 @@ data:
         if [ "${offline:-0}" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
       done)
       [ -z "$held" ] && exit 0
+      is_last && exit 0
       sleep 2
     done

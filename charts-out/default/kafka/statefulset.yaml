@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: f618964a9f6d412e577bff089e5bc1af
+        cpgen.dev/config-checksum: "24f41e1194f79a242316b46fae5f3efc"
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false

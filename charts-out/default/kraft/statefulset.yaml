@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b10cff309b020048fd4dafbbe4728243
+        cpgen.dev/config-checksum: df51fe669ea38b6c536a95f882e27d23
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

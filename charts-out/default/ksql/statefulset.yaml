@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b4df933e2c0a42c8d1f7f6b61ca7ac2d
+        cpgen.dev/config-checksum: "8c985c3ff0bed65b76b265daabec20a2"
     spec:
       serviceAccountName: cp-ksql
       automountServiceAccountToken: false

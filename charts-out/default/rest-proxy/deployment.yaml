@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: d5e3b78e56738c05b3ecabbbd2cbf5ef
+        cpgen.dev/config-checksum: "323d4097ef29aaf42e7c0b3ba85c64be"
     spec:
       serviceAccountName: cp-rest-proxy
       automountServiceAccountToken: false

@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: cb8f191ca1e5f8784e76c1d75458dd95
+        cpgen.dev/config-checksum: "875f7dce97459339a60e4194cdb13ad9"
     spec:
       serviceAccountName: cp-schema-registry
       automountServiceAccountToken: false

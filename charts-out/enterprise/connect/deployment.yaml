@@ -10,7 +10,7 @@ metadata:
     cpgen.dev/platform: orders
     cpgen.dev/cluster: main
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 2
@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b84d580fd389758d04501b9499c85b6f
+        cpgen.dev/config-checksum: "4265925d4ea468d690be96ac3d2a767f"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -77,7 +77,7 @@ spec:
             cpgen.dev/cluster: main
       containers:
       - name: connect
-        image: confluentinc/cp-server-connect:8.3.0
+        image: confluentinc/cp-server-connect:8.3.2
         imagePullPolicy: IfNotPresent
         command:
         - bash

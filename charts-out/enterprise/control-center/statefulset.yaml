@@ -38,7 +38,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: control-center
-        cpgen.dev/config-checksum: "58d878baaac4f94bbe12a669a2bf1419"
+        cpgen.dev/config-checksum: "0ce63cb21749c562c5555210d44c4009"
     spec:
       serviceAccountName: orders-control-center
       automountServiceAccountToken: false
@@ -79,7 +79,7 @@ spec:
         command:
         - bash
         - "-c"
-        - "cp /etc/cpgen/monitoring/*.yml /etc/confluent-control-center/recording_rules-generated.yml /mnt/config/"
+        - "cp /etc/confluent-control-center/recording_rules-generated.yml /mnt/config/ && cp -f /etc/cpgen/monitoring/*.yml /mnt/config/"
         resources:
           requests:
             cpu: "1"

@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: controller
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 3
@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "7bc3d43f5b4892c75cb928491133051e"
+        cpgen.dev/config-checksum: ed420d903a7fff0b08557b5f56e489c6
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -74,7 +74,7 @@ spec:
             cpgen.dev/platform: orders
       containers:
       - name: kraft
-        image: confluentinc/cp-server:8.3.0
+        image: confluentinc/cp-server:8.3.2
         imagePullPolicy: IfNotPresent
         command:
         - bash

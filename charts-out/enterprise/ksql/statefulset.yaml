@@ -10,7 +10,7 @@ metadata:
     cpgen.dev/platform: orders
     cpgen.dev/cluster: main
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 2
@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4507dbf96318b8cce4fddb9fa7d08b44"
+        cpgen.dev/config-checksum: "51a1d3bf018a9c7dcb55182b3babce52"
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false
@@ -81,7 +81,7 @@ spec:
             cpgen.dev/cluster: main
       containers:
       - name: ksql
-        image: confluentinc/cp-ksqldb-server:8.3.0
+        image: confluentinc/cp-ksqldb-server:8.3.2
         imagePullPolicy: IfNotPresent
         command:
         - bash

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/component: broker
     cpgen.dev/platform: cp
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 1
@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "0691e606c300f2bec85dc3179c956b67"
+        cpgen.dev/config-checksum: bb227b7503b23aa9a9e943d48484a860
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false
@@ -55,7 +55,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: kafka
-        image: confluentinc/cp-kafka:8.3.0
+        image: confluentinc/cp-kafka:8.3.2
         imagePullPolicy: IfNotPresent
         command:
         - bash

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/component: controller
     cpgen.dev/platform: cp
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 1
@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "1ed600c9d132b5a9fdc6cb8964b0a734"
+        cpgen.dev/config-checksum: bb81e7161b1cf763c9be6509f964bc01
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false
@@ -55,7 +55,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: kraft
-        image: confluentinc/cp-kafka:8.3.0
+        image: confluentinc/cp-kafka:8.3.2
         imagePullPolicy: IfNotPresent
         command:
         - bash

@@ -10,7 +10,7 @@ metadata:
     cpgen.dev/platform: orders
     cpgen.dev/cluster: main
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
 spec:
   maxUnavailable: 1

@@ -9,10 +9,11 @@ metadata:
     app.kubernetes.io/component: broker
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
   annotations:
     cpgen.dev/reload: live
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   controllers: |
     orders-kraft-0.orders-kraft-headless.streaming.svc.cluster.local:9093
@@ -93,6 +94,15 @@ data:
     set -u
     . /etc/cpgen/live/gate.sh
 
+    # is_last: whether all other brokers and all controllers or ZooKeeper servers are gone, as when the namespace is deleted.
+    is_last() {
+      local peer own=${HOSTNAME}.
+      [ -s /etc/cpgen/live/controllers ] || [ -s /etc/cpgen/live/zookeeper ] || return 1
+      while read -r peer; do
+        [[ $peer == "$own"* ]] || ! is_open "${peer%:*}" "${peer##*:}" || return 1
+      done < <(cat /etc/cpgen/live/{controllers,zookeeper,brokers} 2>/dev/null)
+    }
+
     is_open 127.0.0.1 "$CPGEN_READY_PORT" || exit 0
     [ -e /tmp/without-jolokia ] && exit 0
     offline=$(value 127.0.0.1 kafka.log:type=LogManager,name=OfflineLogDirectoryCount)
@@ -102,5 +112,6 @@ data:
         if [ "${offline:-0}" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
       done)
       [ -z "$held" ] && exit 0
+      is_last && exit 0
       sleep 2
     done

@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: broker
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 3
@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "333caf5a8ca2cd8deffefbd7c78e951f"
+        cpgen.dev/config-checksum: "15a2f1a2766c73f7597ce1a765935a86"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -74,7 +74,7 @@ spec:
             cpgen.dev/platform: orders
       containers:
       - name: kafka
-        image: confluentinc/cp-kafka:8.3.0
+        image: confluentinc/cp-kafka:8.3.2
         imagePullPolicy: IfNotPresent
         command:
         - bash

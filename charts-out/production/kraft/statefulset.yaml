@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: controller
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 3
@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "5fe63877272e85927b2456bcd4d0a62a"
+        cpgen.dev/config-checksum: fc0e451b525f6100ea213ee518718f07
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -74,7 +74,7 @@ spec:
             cpgen.dev/platform: orders
       containers:
       - name: kraft
-        image: confluentinc/cp-kafka:8.3.0
+        image: confluentinc/cp-kafka:8.3.2
         imagePullPolicy: IfNotPresent
         command:
         - bash

@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: registry
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
   annotations:
     cpgen.dev/reload: live

@@ -9,8 +9,10 @@ metadata:
     app.kubernetes.io/component: registry
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   schema-registry.properties: |
     listeners=http://0.0.0.0:8081
@@ -197,6 +199,7 @@ data:
     # agent NAME PATTERN...: prints the jar of the agent NAME, which one of the patterns matches. Images before 6.2 have none,
     # and the component serves without it: probes see the file /tmp/without-NAME and ask for less.
     agent() {
+      [[ $1 != */* ]] || set -- agent "$@" # start scripts of users may give no name
       local name=$1 pattern file
       shift
       rm -f "/tmp/without-$name"
@@ -214,6 +217,7 @@ data:
     # PREFIX_OPTS. They are no variables of the pod, because tools that run beside the server would take them too: they would
     # print its log, need as much memory, and clash on the ports of the agents.
     attach() {
+      set -- "${1%_OPTS}" # start scripts of users may name the variable instead of its prefix
       local heap=$1_HEAP_OPTS log=$1_LOG4J_OPTS name=$1_OPTS base=/usr/share/java jar
       local options=${!name:-} logging=-Dlog4j2.configurationFile=$config/log4j2.properties
       [ -e "$config/log4j2.properties" ] || logging=-Dlog4j.configuration=file:$config/log4j.properties

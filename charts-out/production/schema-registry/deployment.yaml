@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: registry
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 2
@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4cfae2e97da637818459897718c43124"
+        cpgen.dev/config-checksum: "60f600231b770b30536a27b4c40843b9"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false
@@ -72,7 +72,7 @@ spec:
             cpgen.dev/platform: orders
       containers:
       - name: schema-registry
-        image: confluentinc/cp-schema-registry:8.3.0
+        image: confluentinc/cp-schema-registry:8.3.2
         imagePullPolicy: IfNotPresent
         command:
         - bash

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: e2b384da1900193a31628cfa98141087
+        cpgen.dev/config-checksum: a2227d992fe5a8d85ca603d0f99fbd5c
     spec:
       serviceAccountName: tweets-connect
       automountServiceAccountToken: false

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3eb972061cf53dcb1f2c9c2c16bbde17"
+        cpgen.dev/config-checksum: "9f232e913ffee68f0f1ed409ae96850e"
     spec:
       serviceAccountName: tweets-kafka
       automountServiceAccountToken: false

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "33356e077b4a6ef16b8f1991a8e9f847"
+        cpgen.dev/config-checksum: "31880a2f2913d13f66a42280a984c5bd"
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false

@@ -14,6 +14,7 @@ metadata:
     app.kubernetes.io/managed-by: cpgen
   annotations:
     cpgen.dev/reload: live
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   brokers: |
     tweets-kafka-0.tweets-kafka-headless.tweets.svc.cluster.local:9092

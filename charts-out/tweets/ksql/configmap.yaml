@@ -12,6 +12,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   ksql-server.properties: |
     bootstrap.servers=tweets-kafka-0.tweets-kafka-headless.tweets.svc.cluster.local:9092
@@ -28,6 +30,7 @@ data:
     ksql.logging.processing.topic.replication.factor=1
     ksql.streams.shutdown.timeout.ms=10000
     confluent.support.metrics.enable=false
+    ksql.streams.metric.reporters=org.apache.kafka.common.metrics.JmxReporter
     ksql.queries.file=/etc/cpgen/queries/queries.sql
     ksql.streams.auto.offset.reset=earliest
   log4j2.properties: |
@@ -45,6 +48,7 @@ data:
     . /etc/cpgen/config/functions.sh
 
     configure ksql-server.properties
+    [ ! -e "$config/truststore.sh" ] || bash "$config/truststore.sh" >>/tmp/ksql-server.properties
     for file in /etc/cpgen/connect-login/*/*/*; do
       [ -f "$file" ] || continue
       login=$(<"$file") # name:password
@@ -214,6 +218,7 @@ data:
     # agent NAME PATTERN...: prints the jar of the agent NAME, which one of the patterns matches. Images before 6.2 have none,
     # and the component serves without it: probes see the file /tmp/without-NAME and ask for less.
     agent() {
+      [[ $1 != */* ]] || set -- agent "$@" # start scripts of users may give no name
       local name=$1 pattern file
       shift
       rm -f "/tmp/without-$name"
@@ -231,6 +236,7 @@ data:
     # PREFIX_OPTS. They are no variables of the pod, because tools that run beside the server would take them too: they would
     # print its log, need as much memory, and clash on the ports of the agents.
     attach() {
+      set -- "${1%_OPTS}" # start scripts of users may name the variable instead of its prefix
       local heap=$1_HEAP_OPTS log=$1_LOG4J_OPTS name=$1_OPTS base=/usr/share/java jar
       local options=${!name:-} logging=-Dlog4j2.configurationFile=$config/log4j2.properties
       [ -e "$config/log4j2.properties" ] || logging=-Dlog4j.configuration=file:$config/log4j.properties

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "86e7665c6dbbecaf9c86f933ee10bfd0"
+        cpgen.dev/config-checksum: c0813b1c6006948e87017def0076a934
     spec:
       serviceAccountName: tweets-ksql
       automountServiceAccountToken: false

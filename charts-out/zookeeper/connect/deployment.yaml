@@ -10,7 +10,7 @@ metadata:
     cpgen.dev/platform: orders
     cpgen.dev/cluster: main
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "7.9.2"
+    app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 2
@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4eb1c5bb0605e4aca6b7a512e516fc07"
+        cpgen.dev/config-checksum: "0f18c45e706014765bbda42ae9ded522"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -77,7 +77,7 @@ spec:
             cpgen.dev/cluster: main
       containers:
       - name: connect
-        image: confluentinc/cp-kafka-connect:7.9.2
+        image: confluentinc/cp-kafka-connect:7.9.11
         imagePullPolicy: IfNotPresent
         command:
         - bash

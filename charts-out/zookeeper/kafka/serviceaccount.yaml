@@ -9,6 +9,6 @@ metadata:
     app.kubernetes.io/component: broker
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "7.9.2"
+    app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
 automountServiceAccountToken: false

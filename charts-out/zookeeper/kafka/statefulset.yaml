@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: broker
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "7.9.2"
+    app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 3
@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: f32899ae44b70cb86607a6b73705d392
+        cpgen.dev/config-checksum: "91303b21427f2612dac26acfc147ad53"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -74,7 +74,7 @@ spec:
             cpgen.dev/platform: orders
       containers:
       - name: kafka
-        image: confluentinc/cp-kafka:7.9.2
+        image: confluentinc/cp-kafka:7.9.11
         imagePullPolicy: IfNotPresent
         command:
         - bash

@@ -10,7 +10,7 @@ metadata:
     cpgen.dev/platform: orders
     cpgen.dev/cluster: main
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "7.9.2"
+    app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 2
@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: d80e5024a6592881e4bb2cfadbeb6667
+        cpgen.dev/config-checksum: "24107c2425d5a4e008c41dc94de508ea"
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false
@@ -81,7 +81,7 @@ spec:
             cpgen.dev/cluster: main
       containers:
       - name: ksql
-        image: confluentinc/cp-ksqldb-server:7.9.2
+        image: confluentinc/cp-ksqldb-server:7.9.11
         imagePullPolicy: IfNotPresent
         command:
         - bash

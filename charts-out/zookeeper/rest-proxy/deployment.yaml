@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: proxy
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "7.9.2"
+    app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 2
@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: c744bd1156c956e3e6a5d5c75839edff
+        cpgen.dev/config-checksum: a910e563dbd605d6d6e991b7fa08f3a6
     spec:
       serviceAccountName: orders-rest-proxy
       automountServiceAccountToken: false
@@ -72,7 +72,7 @@ spec:
             cpgen.dev/platform: orders
       containers:
       - name: rest-proxy
-        image: confluentinc/cp-kafka-rest:7.9.2
+        image: confluentinc/cp-kafka-rest:7.9.11
         imagePullPolicy: IfNotPresent
         command:
         - bash

@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: registry
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "7.9.2"
+    app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 2
@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3bfd641fdd93247b82cb9ad9832b3747"
+        cpgen.dev/config-checksum: a903036633a410ffebea62d026a52271
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false
@@ -72,7 +72,7 @@ spec:
             cpgen.dev/platform: orders
       containers:
       - name: schema-registry
-        image: confluentinc/cp-schema-registry:7.9.2
+        image: confluentinc/cp-schema-registry:7.9.11
         imagePullPolicy: IfNotPresent
         command:
         - bash

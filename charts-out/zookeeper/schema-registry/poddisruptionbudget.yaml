@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: registry
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "7.9.2"
+    app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
 spec:
   maxUnavailable: 1

@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/component: ensemble
     cpgen.dev/platform: orders
     app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "7.9.2"
+    app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
 spec:
   replicas: 3
@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: zookeeper
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9a680ae46ff1ee857fb8dd9ec981fc33"
+        cpgen.dev/config-checksum: a4efc3ce4fca55499a87c14b268b3485
     spec:
       serviceAccountName: orders-zookeeper
       automountServiceAccountToken: false
@@ -74,7 +74,7 @@ spec:
             cpgen.dev/platform: orders
       containers:
       - name: zookeeper
-        image: confluentinc/cp-zookeeper:7.9.2
+        image: confluentinc/cp-zookeeper:7.9.11
         imagePullPolicy: IfNotPresent
         command:
         - bash

@@ -1,5 +1,6 @@
 //! `cpgen diff`.
 
+mod leftovers;
 mod permissions;
 mod schemas;
 mod side;
@@ -17,6 +18,12 @@ use state::State;
 
 use super::{Failure, Output, validate};
 use crate::cli::{Diff, FailOn};
+use crate::model::component::provisioning::{COMPONENT, WATCHER};
+
+fn is_watcher(object: &Object) -> bool {
+    let labels = &object.stored["metadata"]["labels"];
+    labels["app.kubernetes.io/name"] == COMPONENT.name && labels["app.kubernetes.io/component"] == WATCHER
+}
 
 /// Compares both sides and reports the differences. The exit code is 0, or 1 if there is a difference that `--fail-on`
 /// names, or more for errors, as in `kubectl diff`.
@@ -41,11 +48,15 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
     let entries = |section| states.each_ref().map(|state| state.entries(section));
     let mut risks = kafka_verdict::change::risks(before(), after(), teams::topics(&states));
     risks.extend(teams::risks(&states));
+    risks.extend(leftovers::risks(&states, &diff.outcomes));
     risks.extend(permissions::risks(before(), entries("users")));
     let (refused, unchecked) = schemas::judge(after(), entries("schemas"));
     risks.extend(refused);
     output.warn(unchecked);
     risks.extend(statements::risks(entries("statements")));
+    // Like a Job, the watcher gets a new pod for each change of topics or users. It serves no client.
+    let watchers: Vec<_> = after().filter(|object| is_watcher(object)).map(|object| &object.id).collect();
+    diff.restarts.retain(|restart| !watchers.contains(&&restart.workload));
     diff.risks = risks;
     output.text = args.output.report(&diff).into_bytes();
     let loses = diff.claims.iter().any(|claims| claims.fate == Fate::Lost);

@@ -40,15 +40,65 @@ impl<'o> State<'o> {
         entries.map(|(part, (name, entry))| ((part.platform.as_str(), name.as_str()), (part.id, entry))).collect()
     }
 
-    /// Returns the beginnings of names that belong to teams, each with its platform, ConfigMap and section.
-    pub fn owned(&self) -> impl Iterator<Item = (&str, &Id, &str, &str)> {
-        let parts = self.0.iter().filter(|part| part.content["part"] == 0);
-        parts.flat_map(move |part| {
-            let sections = part.content.pointer("/settings/owns").and_then(Value::as_object).into_iter().flatten();
-            sections.flat_map(move |(section, prefixes)| {
-                let prefixes = prefixes.as_array().into_iter().flatten().filter_map(Value::as_str);
-                prefixes.map(move |prefix| (part.platform.as_str(), part.id, section.as_str(), prefix))
-            })
+    /// Returns the scopes: the platform's own sections, and those of each team.
+    pub fn scopes(&self) -> impl Iterator<Item = Scope<'_>> {
+        self.0.iter().filter(|part| part.content["part"] == 0).map(|part| Scope {
+            platform: &part.platform,
+            id: part.id,
+            has_record: !part.content["format"].is_null(),
+            settings: &part.content["settings"],
         })
     }
+
+    /// Returns the teams by their prefixes.
+    pub fn owners(&self) -> Owners<'_> {
+        let mut owners = BTreeMap::new();
+        for scope in self.scopes() {
+            for section in SECTIONS {
+                owners.extend(scope.texts("owns", section).map(|prefix| ((scope.platform, section, prefix), scope)));
+            }
+        }
+        Owners(owners)
+    }
+}
+
+/// The sections that teams have.
+pub const SECTIONS: [&str; 4] = ["topics", "users", "connectors", "schemas"];
+
+/// What one Job reads.
+#[derive(Clone, Copy)]
+pub struct Scope<'s> {
+    pub platform: &'s str,
+    /// Its first ConfigMap.
+    pub id: &'s Id,
+    /// False in format 1, whose Jobs remember nothing and do not notice that they are leftovers.
+    pub has_record: bool,
+    settings: &'s Value,
+}
+
+impl<'s> Scope<'s> {
+    /// Returns a setting with a list for each section: `owns` or `keep`.
+    pub fn texts(&self, setting: &str, section: &str) -> impl Iterator<Item = &'s str> + use<'s> {
+        self.settings[setting][section].as_array().into_iter().flatten().filter_map(Value::as_str)
+    }
+
+    /// True if its Job deletes names that it has never listed.
+    pub fn deletes_unlisted(&self) -> bool {
+        !self.has_record || self.settings["deleteUnlisted"] == true
+    }
+}
+
+/// Teams by platform, section and prefix.
+pub struct Owners<'s>(pub BTreeMap<(&'s str, &'s str, &'s str), Scope<'s>>);
+
+impl<'s> Owners<'s> {
+    /// Returns the team that owns an entry.
+    pub fn of(&self, section: &'s str, (platform, name): (&'s str, &'s str)) -> Option<Scope<'s>> {
+        (1..=name.len()).find_map(|end| self.0.get(&(platform, section, name.get(..end)?))).copied()
+    }
+}
+
+/// Returns the name of an entry as the values have it.
+pub fn plain(name: &str) -> &str {
+    name.strip_prefix("User:").unwrap_or(name)
 }

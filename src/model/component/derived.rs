@@ -209,17 +209,17 @@ pub fn check_program(context: &Context, workload: &Workload, first: (u32, u32), 
         let (major, minor) = first;
         let sentence =
             format!("{task} needs Kafka's clients of Confluent Platform {major}.{minor} or later, not {}", version.0);
-        let fix = "set it to `7.9.2`, also for older brokers";
+        let fix = "set it to `7.9.11`, also for older brokers";
         context.error(findings, "provisioning-version", &["provisioning", "version"], sentence, fix);
     }
 }
 
-/// Mounts the ConfigMap `name` with the program. Its owner also renders it.
+/// Mounts the ConfigMap `name` with the jar of the instance's component. Its owner also renders it.
 pub fn add_program(instance: &mut Instance, name: String, is_owner: bool) {
     instance.storage.mount("program", "/etc/cpgen/program", false, json!({ "configMap": { "name": name } }));
     if is_owner {
         let mut files = Files::default();
-        files.file("cpgen.jar", "provisioning/cpgen.jar");
+        files.file("cpgen.jar", &format!("{}/cpgen.jar", instance.component));
         let object = instance.config_map("configmap-program.yaml", "program", files);
         instance.objects.push(TemplateObject { name, ..object });
     }

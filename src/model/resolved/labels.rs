@@ -12,7 +12,7 @@ pub const PLATFORM: &str = "cpgen.dev/platform";
 /// The label with the name of a cluster, where a component can have several.
 const CLUSTER: &str = "cpgen.dev/cluster";
 /// The label with the team whose topics and users a Job makes.
-const TEAM: &str = "cpgen.dev/team";
+pub const TEAM: &str = "cpgen.dev/team";
 /// The label with the stage of a change for which a Job waits.
 pub const STAGE: &str = "cpgen.dev/stage";
 

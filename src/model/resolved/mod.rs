@@ -42,6 +42,7 @@ pub use files::Files;
 pub use free_form::{check_reference, holds_secret};
 pub use http::{HttpSecurity, HttpServer, jetty_login};
 pub use instance::{Instance, InstancePlan, unless_set};
+pub(crate) use labels::TEAM as TEAM_LABEL;
 pub use labels::{
     MAIN, PLATFORM as PLATFORM_LABEL, STAGE as STAGE_LABEL, check_keys, check_labels, platform as platform_labels,
 };

@@ -9,12 +9,23 @@ use crate::model::part::secret::SecretKey;
 pub struct SecretFiles {
     folder: &'static str,
     keys: BTreeSet<(String, String)>,
+    is_optional: bool,
 }
 
 impl SecretFiles {
     /// Creates a folder without files.
     pub fn new(folder: &'static str) -> SecretFiles {
-        SecretFiles { folder, keys: BTreeSet::new() }
+        SecretFiles { folder, keys: BTreeSet::new(), is_optional: false }
+    }
+
+    /// Creates a folder with the files of `others`. Its pod starts even if some Secrets are missing.
+    pub(crate) fn optional<'a>(folder: &'static str, others: impl Iterator<Item = &'a SecretFiles>) -> SecretFiles {
+        SecretFiles { folder, keys: others.flat_map(|other| other.keys.clone()).collect(), is_optional: true }
+    }
+
+    /// Returns the number of files.
+    pub(crate) fn count(&self) -> usize {
+        self.keys.len()
     }
 
     /// True if there are no files.
@@ -34,7 +45,10 @@ impl SecretFiles {
             return;
         }
         let source = |(secret, key): &(String, String)| secret_file(secret, key, &format!("{secret}/{key}"));
-        let sources: Vec<Value> = self.keys.iter().map(source).collect();
+        let mut sources: Vec<Value> = self.keys.iter().map(source).collect();
+        if self.is_optional {
+            sources.iter_mut().for_each(|source| source["secret"]["optional"] = true.into());
+        }
         storage.mount(name, self.folder, false, json!({ "projected": { "sources": sources } }));
     }
 }

@@ -53,7 +53,7 @@ pub fn restarts(outcome: &Outcome, minor: Minor) -> Vec<Restart> {
             "Pod" => Pods::Named(vec![id.name.clone()]),
             _ => return Vec::new(),
         };
-        return vec![restart(pods, "they stop, because the object is removed", Vec::new())];
+        return vec![restart(pods, "they stop once the object is deleted or pruned", Vec::new())];
     };
     if !outcome.refusals.is_empty() {
         return Vec::new();

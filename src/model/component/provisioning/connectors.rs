@@ -1,5 +1,3 @@
-use std::collections::HashSet;
-
 use indexmap::IndexMap;
 use kube_verdict::source::{Finding, Findings, excerpt, nearest};
 use schemars::JsonSchema;
@@ -170,11 +168,9 @@ pub fn wanted(scope: &Scope) -> Map<String, Value> {
     scope.connectors.into_iter().flatten().map(|(name, connector)| (name.clone(), one(connector))).collect()
 }
 
-/// Returns the Connect clusters that run connectors, by the name that these have for them. Any of them may have a connector
-/// that belongs to a team and is not in the values.
+/// Returns the Connect clusters by the name that connectors have for them. Any of them may have a connector that a team has
+/// removed, or one with the name of a new connector.
 pub fn servers<'a>(context: &'a Context, scope: &Scope) -> impl Iterator<Item = (&'a str, &'a HttpServer)> {
-    let connectors = scope.connectors.into_iter().flat_map(IndexMap::values);
-    let used: HashSet<String> = connectors.map(|one| one.connect.as_deref().unwrap_or(MAIN).to_string()).collect();
-    let owns_others = scope.team.is_some() && scope.connectors.is_some();
-    clusters(context).filter(move |(name, _)| owns_others || used.contains(*name))
+    let has_connectors = scope.connectors.is_some();
+    clusters(context).filter(move |_| has_connectors)
 }

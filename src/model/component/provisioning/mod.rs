@@ -3,6 +3,10 @@
 
 mod acls;
 mod connectors;
+mod grants;
+mod index;
+mod job;
+mod kept;
 mod mirrors;
 mod schemas;
 mod servers;
@@ -11,23 +15,26 @@ mod statements;
 mod teams;
 mod topics;
 mod users;
+mod watcher;
 
 pub use acls::Operation;
 pub use connectors::Connector;
+pub use grants::ForeignGrants;
+pub(crate) use grants::foreign_grant;
+pub(crate) use index::index;
+pub(crate) use kept::matches as is_kept;
 pub use schemas::{Loaded, Schema};
 pub use teams::Team;
 pub use topics::Topic;
 pub use users::User;
+pub(crate) use watcher::ROLE as WATCHER;
+pub use watcher::Watcher;
 
 use indexmap::IndexMap;
 use kafka_verdict::property::Server;
 use kube_verdict::source::Findings;
-use serde_json::json;
 
-use super::derived::{
-    CLIENT, add_program, check_program, job_limits, program_files, program_plan, program_workload, refuse_derived,
-    run_on_change,
-};
+use super::derived::{CLIENT, refuse_state};
 use super::{Component, License};
 use crate::model::part::format::{Schedule, Seconds};
 use crate::model::part::logging::{Level, Logging};
@@ -35,7 +42,9 @@ use crate::model::part::quantity::Bytes;
 use crate::model::part::resources::Resources;
 use crate::model::part::settings::component;
 use crate::model::part::workload::{Exporter, Workload};
-use crate::model::resolved::{Context, Files, Instance, InstancePlan, JOB, Kafka, MAIN, SecretFiles, TemplateObject};
+use crate::model::resolved::{Context, Instance};
+use job::Job;
+use kafka_verdict::topic::judge_name;
 use teams::Scope;
 
 component! {
@@ -55,12 +64,20 @@ component! {
     /// When the CronJob runs, such as `0 3 * * *`. Empty: only when you start it, with `kubectl create job
     /// --from=cronjob/NAME NEW-NAME`.
     schedule: Schedule = Schedule(String::new()),
-    /// The CronJob corrects what others have changed. `false`: it only reports that, and fails.
+    /// Jobs and the CronJob correct drift: what others have changed. `false`: a Job applies only the entries that have
+    /// changed in the values, and the CronJob reports drift and fails.
     repair: bool = false,
     /// Bytes per second that each broker may copy at most while replicas move.
     move_throttle: Bytes = Bytes("50Mi".to_string()),
     /// A run that would delete more than this deletes nothing, and fails.
     max_deletions: u32 = 5,
+    /// The compacted topic that records what was applied. No two platforms may share it. Unset:
+    /// `__cpgen-provisioning-NAME`, on an external Kafka `__cpgen-provisioning-NAME_NAMESPACE`.
+    record_topic: Option<String> = None,
+    /// What happens if a team grants access outside its prefixes.
+    foreign_grants: ForeignGrants = ForeignGrants::Warn,
+    /// The pod that applies a revert of the values, and a new password in a Secret.
+    watcher: Watcher = Watcher::default(),
 }
 
 /// The entry in the list of components.
@@ -78,13 +95,6 @@ pub const COMPONENT: Component = Component {
     chart_ports: &[],
     resolve,
 };
-
-const DERIVED: &[(&str, &str)] = &[("bootstrap.servers", "kafka or external.kafka.bootstrap")];
-
-/// The first version whose clients can do all that the program needs.
-const FIRST: (u32, u32) = (7, 1);
-/// Seconds that a run waits for Kafka before it fails.
-const WAIT_SECONDS: u32 = 600;
 
 /// Returns the first section that the Job of a scope makes so.
 fn first_section(context: &Context, scope: &Scope) -> Option<&'static str> {
@@ -108,89 +118,27 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     schemas::check(context, &scopes, findings);
     for scope in &scopes {
         users::check(context, scope, findings);
+        grants::check(context, scope, findings);
         connectors::check(context, scope, findings);
     }
     users::check_open(context, findings);
-    let mut instances: Vec<Instance> = Vec::new();
-    for (scope, _) in busy() {
-        let is_first = instances.is_empty();
-        instances.push(instance(context, scope, kafka, is_first, findings));
-    }
-    instances
+    check_record(context, findings);
+    let shared = job::Shared {
+        kafka,
+        kept: kept::Used::of(context, &scopes),
+        schemas: scopes.iter().flat_map(schemas::wanted).collect(),
+    };
+    let jobs: Vec<Job> = busy()
+        .enumerate()
+        .map(|(number, (scope, _))| Job::new(context, scope, &shared, number == 0, findings))
+        .collect();
+    let watchers = watcher::instances(context, kafka, &jobs, findings);
+    jobs.into_iter().map(|job| job.instance).chain(watchers).collect()
 }
 
-/// Returns the Jobs of a scope. All of them share the program, which belongs to the first one.
-fn instance(context: &Context, scope: &Scope, kafka: &Kafka, is_first: bool, findings: &mut Findings) -> Instance {
-    let own = &context.values.provisioning;
-    let workload = program_workload(context);
-    let plan = InstancePlan { cluster: scope.team, ..program_plan(context, &COMPONENT, "job", &workload) };
-    refuse_derived(context, &plan, DERIVED, findings);
-    check_program(context, &workload, FIRST, "the Job", findings);
-    let mut instance = Instance::new(context, &plan);
-    // Each attempt is a new pod, which reads the newest ConfigMaps.
-    instance.restart_policy = Some("Never");
-    add_program(&mut instance, format!("{}-program", context.name(&COMPONENT, None)), is_first);
-    add_files(context, scope, &plan, kafka, &mut instance, findings);
-    add_jobs(own, &plan, &mut instance);
-    instance
-}
-
-fn add_files(
-    context: &Context,
-    scope: &Scope,
-    plan: &InstancePlan,
-    kafka: &Kafka,
-    instance: &mut Instance,
-    findings: &mut Findings,
-) {
-    let own = &context.values.provisioning;
-    let mut config = program_files(plan, kafka, instance);
-    let mut logins = SecretFiles::new("/etc/cpgen/logins");
-    let mut settings = json!({
-        "moveThrottle": own.move_throttle.count(),
-        "maxDeletions": own.max_deletions,
-        "waitSeconds": WAIT_SECONDS,
-    });
-    for (mechanism, login) in users::login_clients(context, scope, &mut logins) {
-        let file = format!("login-{mechanism}.properties");
-        config.properties(&file, &login);
-        settings["logins"][mechanism] = format!("/tmp/{file}").into();
-    }
-    if users::has_managed_logins(context) {
-        settings["managedLogins"] = true.into();
-    }
-    for section in scope.sections().into_iter().filter(|_| scope.team.is_some()) {
-        settings["owns"][section] = teams::owned(section, scope.owns).into();
-    }
-    let registry = context.facts.schema_registry.as_ref().filter(|_| scope.schemas.is_some());
-    let mut sections = vec![
-        ("topics", topics::wanted(scope)),
-        ("users", users::wanted(context, scope, &mut logins)),
-        ("connectors", connectors::wanted(scope)),
-        ("schemas", schemas::wanted(scope)),
-        ("connect", servers::wanted(connectors::servers(context, scope), &mut logins)),
-        ("schemaRegistry", servers::wanted(registry.map(|server| (MAIN, server)), &mut logins)),
-    ];
-    if scope.team.is_none() {
-        sections.push(("statements", statements::wanted(context)));
-        sections.push(("ksql", servers::wanted(statements::servers(context), &mut logins)));
-    }
-    logins.mount("logins", &mut instance.storage);
-    state::add(context, scope, instance, &settings, &sections, findings);
-    // Last, because it compares the user's volumes with all others.
-    instance.add_files(context, plan, config, Files::default(), findings);
-}
-
-/// Adds the Job, which runs after every change, and the CronJob.
-fn add_jobs(own: &Provisioning, plan: &InstancePlan, instance: &mut Instance) {
-    instance.add_objects(plan, JOB);
-    run_on_change(instance);
-    let mut fields = job_limits();
-    // Without a schedule it never runs by itself, but Kubernetes wants one.
-    let schedule = if own.schedule.0.is_empty() { "0 0 * * *" } else { &own.schedule.0 };
-    fields.insert("schedule".into(), schedule.into());
-    fields.insert("suspend".into(), own.schedule.0.is_empty().into());
-    let args = if own.repair { Vec::new() } else { vec!["--report"] };
-    let cron_job = TemplateObject { args, ..instance.object("cronjob.yaml", fields) };
-    instance.objects.push(cron_job);
+fn check_record(context: &Context, findings: &mut Findings) {
+    let Some(topic) = &context.values.provisioning.record_topic else { return };
+    let path = ["provisioning", "recordTopic"];
+    findings.extend(judge_name(topic).map(|mistake| context.placed(&path, mistake.finding(path.join(".")))));
+    refuse_state(context, "provisioning", topic, findings);
 }

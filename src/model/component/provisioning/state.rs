@@ -11,7 +11,17 @@ use crate::model::resolved::{Context, Files, Instance, TemplateObject};
 /// with its escapes.
 const LARGEST: usize = 160_000;
 
-/// Adds the ConfigMaps with the wanted state, and mounts them in one folder. Each entry of a section is a line of its
+/// Format 1 has no number. Format 2 adds the record and the name of the team to its settings.
+const FORMAT: u32 = 2;
+
+/// One part of a state.
+pub struct StateFile {
+    pub config_map: String,
+    pub file: String,
+}
+
+/// Adds the ConfigMaps with the wanted state, and returns its checksum and parts.
+/// Each entry of a section is a line of its
 /// own, so that a change is easy to read. The program leaves a section alone that has none.
 pub fn add(
     context: &Context,
@@ -20,7 +30,7 @@ pub fn add(
     settings: &Value,
     sections: &[(&str, Map<String, Value>)],
     findings: &mut Findings,
-) {
+) -> (String, Vec<StateFile>) {
     let mut parts = vec![Part::default()];
     let mut sum = Sha256::new();
     sum.update(settings.to_string());
@@ -45,18 +55,18 @@ pub fn add(
     }
     let state = format!("{:.16x}", sum.finalize());
     let count = parts.len();
-    let mut sources = Vec::new();
+    let mut stored = Vec::new();
     for (number, part) in parts.iter().enumerate() {
         let name = format!("state-{number}");
-        let head = json!({ "state": state, "parts": count, "part": number, "settings": settings });
+        let head = json!({ "format": FORMAT, "state": state, "parts": count, "part": number, "settings": settings });
+        let file = format!("{name}.json");
         let mut files = Files::default();
-        files.text(&format!("{name}.json"), part.text(&head));
+        files.text(&file, part.text(&head));
         let object = instance.config_map("configmap-state.yaml", &name, files);
-        // An old Job may run when the state has fewer parts than before.
-        sources.push(json!({ "configMap": { "name": object.name, "optional": number > 0 } }));
+        stored.push(StateFile { config_map: object.name.clone(), file });
         instance.objects.push(TemplateObject { file: format!("configmap-{name}.yaml"), ..object });
     }
-    instance.storage.mount("state", "/etc/cpgen/state", false, json!({ "projected": { "sources": sources } }));
+    (state, stored)
 }
 
 /// The sections of one ConfigMap, with the lines of their entries.

@@ -18,15 +18,17 @@ pub struct Team {
     /// The beginnings of all names that belong to the team, and to nobody else: `[shop.]`. In the subject of a
     /// certificate, the name behind `CN=` counts.
     pub owns: Vec<String>,
-    /// All topics of the team, by name. The Job deletes others that belong to it, except those of Kafka Streams. Unset:
-    /// they stay as they are.
+    /// The team's topics, by name. The Job deletes one that you remove from the list. Unset: they stay as they are.
     pub topics: Option<IndexMap<String, Topic>>,
-    /// All users of the team, by name. The Job deletes others that belong to it. Unset: they stay as they are.
+    /// The team's users, by name. The Job deletes one that you remove from the list. Unset: they stay as they are.
     pub users: Option<IndexMap<String, User>>,
-    /// All connectors of the team, by name. The Job deletes others that belong to it. Unset: they stay as they are.
+    /// The team's connectors, by name. The Job deletes one that you remove from the list. Unset: they stay as they are.
     pub connectors: Option<IndexMap<String, Connector>>,
-    /// All subjects of the team, by name. The Job deletes others that belong to it. Unset: they stay as they are.
+    /// The team's subjects, by name. The Job deletes one that you remove from the list. Unset: they stay as they are.
     pub schemas: Option<IndexMap<String, Schema>>,
+    /// Also delete names below `owns` that these sections have never listed. Topics and subjects of Kafka Streams, and of
+    /// the connectors, mirrors and queries in the values, stay. `false`: the Job only reports them.
+    pub delete_unlisted: bool,
 }
 
 /// The sections that one Job reads: those of the platform, or those of a team.
@@ -35,6 +37,8 @@ pub struct Scope<'a> {
     pub team: Option<&'a str>,
     /// See [`Team::owns`].
     pub owns: &'a [String],
+    /// See [`Team::delete_unlisted`].
+    pub deletes_unlisted: bool,
     /// The sections that the Job does not leave alone.
     pub topics: Option<&'a IndexMap<String, Topic>>,
     pub users: Option<&'a IndexMap<String, User>>,
@@ -53,6 +57,7 @@ impl<'a> Scope<'a> {
         let platform = Scope {
             team: None,
             owns: &[],
+            deletes_unlisted: false,
             topics: some(&values.topics),
             users: some(&values.users),
             connectors: some(&values.connectors),
@@ -61,6 +66,7 @@ impl<'a> Scope<'a> {
         let of_team = |(name, team): (&'a String, &'a Team)| Scope {
             team: Some(name),
             owns: &team.owns,
+            deletes_unlisted: team.delete_unlisted,
             topics: team.topics.as_ref(),
             users: team.users.as_ref(),
             connectors: team.connectors.as_ref(),

@@ -25,7 +25,8 @@ pub struct Topic {
     /// Number of replicas of each partition. Unset: the default of the brokers for a new topic, and no change of an
     /// existing one.
     pub replicas: Option<Count>,
-    /// Properties of the topic, such as `retention.ms`. All others get the default of the brokers.
+    /// Properties of the topic, such as `retention.ms`. All others get the default of the brokers, unless that would
+    /// delete records of an existing topic: then the Job fails, and names the property to add.
     pub config: IndexMap<String, String>,
 }
 

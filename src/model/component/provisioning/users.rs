@@ -26,7 +26,8 @@ pub struct User {
     pub state: Presence,
     /// The password, which Kafka stores. Unset: the user logs in with a certificate or with PLAIN.
     pub authentication: Option<UserAuthentication>,
-    /// All permissions of the user (ACLs). The Job removes others. Unset: its permissions stay as they are.
+    /// All permissions of the user (ACLs). The Job removes others; that of a team only those that the team has set. Unset:
+    /// its permissions stay as they are.
     pub acls: Option<Vec<Acl>>,
     /// All quotas of the user, for each broker. The Job removes others. Unset: its quotas stay as they are.
     pub quotas: Option<Quotas>,
@@ -196,9 +197,20 @@ pub fn wanted(context: &Context, scope: &Scope, secrets: &mut SecretFiles) -> Ma
             Identity::Certificate(at) => ("certificateFile", at),
         };
         let name = format!("in Secret {}, key {}", at.secret, at.key);
-        all.insert(name, json!({ "principalFrom": { file: secrets.add(at) }, "acls": rights() }));
+        let mut source = json!({ file: secrets.add(at) });
+        if let (Identity::Certificate(_), Some(rules)) = (identity, mapping_rules(context)) {
+            source["mappingRules"] = rules.as_str().into();
+        }
+        all.insert(name, json!({ "principalFrom": source, "acls": rights() }));
     }
     all
+}
+
+/// Returns the rules by which brokers turn the subject of a certificate into a name, on the listener of the components.
+fn mapping_rules<'a>(context: &'a Context) -> Option<&'a String> {
+    let kafka = &context.values.kafka;
+    let rules = |prefix: &str| kafka.config.get(&format!("{prefix}ssl.principal.mapping.rules"));
+    rules(&format!("listener.name.{}.", kafka.client_listener.to_lowercase())).or_else(|| rules(""))
 }
 
 fn one(name: &str, user: &User, secrets: &mut SecretFiles) -> Value {

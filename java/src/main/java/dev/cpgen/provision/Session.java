@@ -1,0 +1,142 @@
+package dev.cpgen.provision;
+
+import dev.cpgen.common.Refusal;
+import dev.cpgen.common.Trouble;
+import dev.cpgen.provision.journal.Aborted;
+import dev.cpgen.provision.journal.Journal;
+import dev.cpgen.provision.journal.KafkaLog;
+import dev.cpgen.provision.journal.Lock;
+import dev.cpgen.provision.journal.Log;
+import dev.cpgen.provision.kind.Kinds;
+import dev.cpgen.provision.run.Mode;
+import dev.cpgen.provision.run.Printer;
+import dev.cpgen.provision.run.Run;
+import dev.cpgen.provision.state.Settings;
+import dev.cpgen.provision.state.Snapshot;
+import dev.cpgen.provision.state.State;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
+
+/** A connection to Kafka and to the record, in which runs take turns with those of other pods. */
+final class Session implements AutoCloseable {
+    private static final long QUEUE_MILLIS = 200;
+
+    private final Admin admin;
+    private final Properties client;
+    private final Mode mode;
+    private final Log log;
+    private final Journal journal;
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    private Session(Admin admin, Properties client, Mode mode, Log log) {
+        this.admin = admin;
+        this.client = client;
+        this.mode = mode;
+        this.log = log;
+        journal = new Journal(log);
+    }
+
+    /** Waits until Kafka answers. `fallback` serves if the record cannot be stored there. */
+    static Session open(Properties client, Settings settings, Mode mode, Log fallback, Backoff backoff)
+            throws InterruptedException {
+        while (true) {
+            Admin admin = null;
+            try {
+                admin = Admin.create(client);
+                int brokers = admin.describeCluster().nodes().get().size();
+                Optional<Log> stored = KafkaLog.open(admin, client, settings.record, brokers, mode != Mode.REPORT);
+                Session session = new Session(admin, client, mode, stored.orElse(fallback));
+                if (stored.isPresent()) session.startHeartbeat(settings.record.leaseSeconds);
+                return session;
+            } catch (ExecutionException | KafkaException error) {
+                if (admin != null) admin.close(Duration.ZERO);
+                Throwable cause = error.getCause() == null ? error : error.getCause();
+                if (cause instanceof AuthenticationException)
+                    throw new Refusal("Kafka refuses the login of this Job: " + Trouble.advice(cause));
+                backoff.waitsFor("Kafka at " + client.getProperty("bootstrap.servers") + " is not ready: "
+                        + Trouble.advice(cause));
+                backoff.pause();
+            }
+        }
+    }
+
+    private void startHeartbeat(int leaseSeconds) {
+        Thread thread = new Thread(() -> {
+            try {
+                while (!closed.await(leaseSeconds * 1000L / Lock.TICKS, TimeUnit.MILLISECONDS)) {
+                    try {
+                        journal.tick();
+                    } catch (Aborted | Refusal error) {
+                        // The run meets the same error before its next change.
+                    }
+                }
+            } catch (InterruptedException stop) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    boolean hasRecord() {
+        return log.isDurable();
+    }
+
+    /** Prepares a run. It stops before its next change once `isCurrent` is false. */
+    Run start(State state, BooleanSupplier isCurrent, Printer printer) {
+        Runnable guard = () -> {
+            if (Shutdown.isRequested()) throw new Aborted("This pod stops.");
+            if (!isCurrent.getAsBoolean()) throw new Aborted("The values have changed.");
+        };
+        Run run = new Run(state, journal, mode, guard, printer);
+        Kinds.addAll(run, state, admin, client);
+        return run;
+    }
+
+    /** Runs a round under the lock. Returns true if the run has ended. */
+    boolean round(Run run, Snapshot snapshot, Backoff backoff) throws Exception {
+        try {
+            return locked(() -> run.round(snapshot, backoff.isLate()));
+        } catch (Aborted aborted) {
+            backoff.waitsFor(aborted.getMessage());
+            return false;
+        }
+    }
+
+    /** Records which scopes the values have, so that runs with older values stop. */
+    void announce(Snapshot snapshot) throws Exception {
+        locked(() -> journal.admit(snapshot));
+    }
+
+    private boolean locked(Callable<Boolean> action) throws Exception {
+        if (mode == Mode.REPORT) {
+            journal.refresh();
+            return action.call();
+        }
+        try {
+            for (int tries = 1; !journal.tryLock(); tries++) {
+                if (tries * QUEUE_MILLIS == 10_000) System.out.println("Waiting. Another run has the lock.");
+                Shutdown.sleep(QUEUE_MILLIS);
+            }
+            return action.call();
+        } finally {
+            journal.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        journal.close();
+        admin.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,267 @@
+package dev.cpgen.provision.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cpgen.common.Refusal;
+import dev.cpgen.provision.kind.Server.Answer;
+import dev.cpgen.provision.run.Change;
+import dev.cpgen.provision.run.Kind;
+import dev.cpgen.provision.run.Ledger;
+import dev.cpgen.provision.run.Report;
+import dev.cpgen.provision.run.Report.Outcome;
+import dev.cpgen.provision.run.Writer;
+import dev.cpgen.provision.state.Connector;
+import dev.cpgen.provision.state.Endpoint;
+import dev.cpgen.provision.state.Json;
+import dev.cpgen.provision.state.Spec;
+import dev.cpgen.provision.state.State;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Connectors with their configuration and state. */
+final class Connectors implements Kind {
+    /** The time that a connector gets to start. Mistakes in its configuration show after a moment. */
+    private static final long START = 10_000_000_000L;
+
+    private static final int RESTARTS = 3;
+
+    private final Map<String, Connector> wanted;
+    private final Map<String, Endpoint> endpoints;
+    private final Map<String, Server> servers;
+    private final boolean isTeam;
+    private final Writer writer;
+    private final Report report;
+    private final Ledger ledger;
+    /** The clusters of the connectors that exist. */
+    private final Map<String, String> places = new HashMap<>();
+    /** What each cluster had at the beginning of this round. */
+    private final Map<String, JsonNode> listings = new HashMap<>();
+
+    private final Map<String, Long> changes = new HashMap<>();
+    private final Map<String, Integer> restarts = new HashMap<>();
+
+    Connectors(State state, Writer writer, Report report, Ledger ledger) {
+        wanted = state.connectors;
+        endpoints = state.connect;
+        servers = Server.all(endpoints);
+        isTeam = state.settings.isTeam();
+        this.writer = writer;
+        this.report = report;
+        this.ledger = ledger;
+    }
+
+    @Override
+    public Set<String> existing() throws Exception {
+        places.clear();
+        for (String cluster : servers.keySet()) {
+            if (!isTeam && wanted.values().stream().noneMatch(one -> one.absent && one.server.equals(cluster)))
+                continue;
+            all(servers.get(cluster)).fieldNames().forEachRemaining(name -> {
+                String expected = wanted.containsKey(name) ? wanted.get(name).server : ledger.get(name).id;
+                if (expected == null || expected.equals(cluster)) places.put(name, cluster);
+            });
+        }
+        return new HashSet<>(places.keySet());
+    }
+
+    @Override
+    public String checksum(String name) {
+        return Json.checksum(wanted.get(name), endpoints.get(id(name)).url);
+    }
+
+    @Override
+    public String id(String name) {
+        return wanted.containsKey(name) ? wanted.get(name).server : places.get(name);
+    }
+
+    private JsonNode listing(String cluster) throws Exception {
+        if (!listings.containsKey(cluster)) listings.put(cluster, all(servers.get(cluster)));
+        return listings.get(cluster);
+    }
+
+    /** Returns the configuration and status of all connectors. */
+    private static JsonNode all(Server server) throws Exception {
+        Answer answer = send(server, "GET", "?expand=info&expand=status", null);
+        if (answer.status == 404) throw new IOException("Connect still starts");
+        return answer.good().body;
+    }
+
+    private static Answer send(Server server, String method, String path, Object body) throws Exception {
+        Answer answer = server.send(method, "/connectors" + path, body);
+        // Workers are busy while they divide connectors among each other.
+        if (answer.status == 409) throw new IOException(answer.message());
+        return answer;
+    }
+
+    private static Answer change(Server server, String method, String path, Object body) throws Exception {
+        return send(server, method, path, body).good();
+    }
+
+    @Override
+    public void reconcile(Set<String> names) throws Exception {
+        listings.clear();
+        Map<String, List<String>> byCluster = names.stream().collect(Collectors.groupingBy(this::id));
+        for (String cluster : byCluster.keySet()) {
+            List<String> some = new ArrayList<>(byCluster.get(cluster));
+            int done = 0;
+            try {
+                JsonNode all = listing(cluster);
+                // New connectors come last: they need an answer of the other clusters too.
+                some.sort(Comparator.comparing(name -> !all.has(name)));
+                for (; done < some.size(); done++)
+                    compare(servers.get(cluster), some.get(done), all.path(some.get(done)));
+            } catch (IOException | Refusal error) {
+                for (String name : some.subList(done, some.size())) report.fail(name, error);
+            }
+        }
+    }
+
+    /** Refuses a new connector that another cluster has. Both would copy the same records. */
+    private boolean runsElsewhere(String name) throws Exception {
+        for (String cluster : servers.keySet()) {
+            if (!listing(cluster).has(name)) continue;
+            report.refuse(
+                    name,
+                    "it runs in the Connect cluster " + cluster
+                            + ", and would run twice. First apply it with `connect: " + cluster
+                            + "` and `state: absent`. The offsets of a source do not move.");
+            return true;
+        }
+        return false;
+    }
+
+    private void compare(Server server, String name, JsonNode now) throws Exception {
+        Connector connector = wanted.get(name);
+        String path = "/" + Server.path(name);
+        if (Spec.goes(connector)) {
+            if (!now.isMissingNode()) writer.change(name, Change.delete(() -> change(server, "DELETE", path, null)));
+            return;
+        }
+        ObjectNode config = Json.MAPPER.valueToTree(connector.config);
+        config.put("name", name);
+        String state = connector.state;
+        if (now.isMissingNode()) {
+            if (!runsElsewhere(name)) apply(name, Change.create("", () -> create(server, name, config, state)));
+            return;
+        }
+        String different = differences(now.path("info").path("config"), config);
+        boolean isRecent = changes.containsKey(name) && System.nanoTime() - changes.get(name) < START;
+        if (!different.isEmpty() && isRecent) {
+            // This worker has not read its new configuration yet.
+            report.revisit(name);
+            return;
+        }
+        if (!different.isEmpty() && changes.containsKey(name)) {
+            report.fail(
+                    name,
+                    "its configuration differs again: " + different
+                            + ". Something else changes it too: let only one do so.");
+            return;
+        }
+        if (!different.isEmpty()) {
+            apply(
+                    name,
+                    new Change<>(
+                            Outcome.CHANGED,
+                            "new configuration: " + different,
+                            "change its configuration: " + different,
+                            () -> change(server, "PUT", path + "/config", config)));
+            // Whoever has changed it by hand looks after it.
+            if (!report.mayChange(name)) return;
+        }
+        steer(server, name, now.path("status"), state, isRecent);
+    }
+
+    /** Creates a connector that does not run before it should. Only Kafka 3.7 and newer can do so. */
+    private static Answer create(Server server, String name, ObjectNode config, String state) throws Exception {
+        if (!state.equals("running")) {
+            Map<String, Object> body =
+                    Map.of("name", name, "config", config, "initial_state", state.toUpperCase(Locale.ROOT));
+            Answer answer = send(server, "POST", "", body);
+            if (!answer.message().contains("initial_state")) return answer.good();
+        }
+        return send(server, "PUT", "/" + Server.path(name) + "/config", config).good();
+    }
+
+    /** Returns the names of properties that differ. Their values may be secret. */
+    private static String differences(JsonNode now, JsonNode config) {
+        Set<String> names = new TreeSet<>();
+        now.fieldNames().forEachRemaining(names::add);
+        config.fieldNames().forEachRemaining(names::add);
+        names.removeIf(name -> now.has(name)
+                && config.has(name)
+                && now.get(name).asText().equals(config.get(name).asText()));
+        return String.join(", ", names);
+    }
+
+    private void apply(String name, Change<Writer.Action> change) throws Exception {
+        if (!writer.change(name, change)) return;
+        changes.put(name, System.nanoTime());
+        report.revisit(name);
+    }
+
+    /** Brings a connector to its state: running, paused or stopped. */
+    private void steer(Server server, String name, JsonNode status, String state, boolean isRecent) throws Exception {
+        String path = "/" + Server.path(name);
+        String now = status.path("connector").path("state").asText("UNASSIGNED").toLowerCase(Locale.ROOT);
+        if (now.equals("unassigned") || now.equals("restarting")) {
+            report.await(name, "no worker runs it yet. Look at the logs of Connect if this lasts.");
+            return;
+        }
+        // Connect can stop a failed connector, but not pause or resume it.
+        if (!now.equals(state) && (!now.equals("failed") || state.equals("stopped"))) {
+            String verb = Map.of("running", "/resume", "paused", "/pause", "stopped", "/stop")
+                    .get(state);
+            Change<Writer.Action> step =
+                    Change.update(now + " to " + state, () -> change(server, "PUT", path + verb, null));
+            if (writer.readingBack().change(name, step)) changes.put(name, System.nanoTime());
+            return;
+        }
+        String failure = state.equals("running") ? failure(status) : "";
+        if (failure.isEmpty()) {
+            if (isRecent) report.revisit(name);
+            return;
+        }
+        int times = restarts.merge(name, 1, Integer::sum);
+        if (!wanted.get(name).autoRestart) {
+            report.fail(name, failure + ". Correct it, and restart the connector or set autoRestart.");
+        } else if (times > RESTARTS) {
+            report.fail(name, failure + ". " + RESTARTS + " restarts did not help: look at the logs of Connect.");
+        } else {
+            Change<Writer.Action> restart = new Change<>(
+                    Outcome.CHANGED,
+                    "restarted, because " + failure,
+                    "be restarted, because " + failure,
+                    () -> change(server, "POST", path + "/restart?includeTasks=true&onlyFailed=true", null));
+            report.enforce(Set.of(name), () -> apply(name, restart));
+        }
+    }
+
+    /** Returns why the connector or one of its tasks failed, or nothing. */
+    private static String failure(JsonNode status) {
+        String reason = reason("the connector", status.path("connector"));
+        for (JsonNode task : status.path("tasks")) {
+            if (reason.isEmpty()) reason = reason("task " + task.path("id").asText(), task);
+        }
+        return reason;
+    }
+
+    private static String reason(String name, JsonNode part) {
+        if (!part.path("state").asText().equals("FAILED")) return "";
+        String[] lines = part.path("trace").asText().split("\\R", -1);
+        String cause = lines[0];
+        for (String line : lines) {
+            if (line.startsWith("Caused by: ")) cause = line.substring(11);
+        }
+        return name + " failed: " + cause;
+    }
+}

@@ -1,0 +1,94 @@
+package dev.cpgen.provision.kind;
+
+import dev.cpgen.common.Client;
+import dev.cpgen.common.Refusal;
+import dev.cpgen.provision.state.Json;
+import dev.cpgen.provision.state.User;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/** Compares passwords. Kafka does not return them, and the record must not reveal them. */
+final class Logins {
+    /** The default of `kafka-configs`. */
+    static final int ITERATIONS = 4096;
+
+    private final Properties client;
+    private final Map<String, String> listeners;
+    private final Map<List<String>, String> checksums = new HashMap<>();
+
+    /** Takes the client of this run, and files with those of the users' listeners by mechanism. */
+    Logins(Properties client, Map<String, String> listeners) {
+        this.client = client;
+        this.listeners = listeners;
+    }
+
+    /**
+     * Returns a checksum of a password. It is as slow as SCRAM's own, and its salt has the credentials of this run: whoever
+     * could guess passwords with it could set them too.
+     */
+    String checksum(User.Scram scram, String password) {
+        return checksums.computeIfAbsent(List.of(scram.name, password), key -> {
+            try {
+                String store = client.getProperty("ssl.keystore.location");
+                String salt = Json.checksum(
+                        scram.name,
+                        scram.mechanism,
+                        client.get(SaslConfigs.SASL_JAAS_CONFIG),
+                        client.get("ssl.keystore.key"),
+                        store == null ? null : Files.readAllBytes(Path.of(store)));
+                PBEKeySpec spec =
+                        new PBEKeySpec(password.toCharArray(), salt.getBytes(StandardCharsets.UTF_8), ITERATIONS, 96);
+                return Base64.getEncoder()
+                        .encodeToString(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                                .generateSecret(spec)
+                                .getEncoded());
+            } catch (GeneralSecurityException | IOException error) {
+                throw new Refusal("its password cannot be compared: " + error.getMessage());
+            }
+        });
+    }
+
+    /**
+     * Tries a password. A listener without SCRAM refuses every one. A consumer asks the first broker that answers, while an
+     * admin client wants the addresses for clients outside the cluster.
+     */
+    boolean works(User.Scram scram, String password) throws IOException {
+        String file = listeners.get(scram.mechanism);
+        Properties own = new Properties();
+        own.putAll(file == null ? client : Client.read(Path.of(file)));
+        // Without SASL, every password would seem to work.
+        if (!own.getProperty("security.protocol", "").toUpperCase(Locale.ROOT).startsWith("SASL")) return false;
+        own.put(SaslConfigs.SASL_MECHANISM, scram.mechanism);
+        own.put(
+                SaslConfigs.SASL_JAAS_CONFIG,
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username=" + quoted(scram.name)
+                        + " password=" + quoted(password) + ";");
+        ByteArrayDeserializer bytes = new ByteArrayDeserializer();
+        try (Consumer<byte[], byte[]> user = new KafkaConsumer<>(own, bytes, bytes)) {
+            user.listTopics();
+            return true;
+        } catch (AuthenticationException error) {
+            return false;
+        }
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}

@@ -1,0 +1,54 @@
+package dev.cpgen.provision.kind;
+
+import dev.cpgen.common.Refusal;
+import dev.cpgen.provision.state.Mount;
+import dev.cpgen.provision.state.User;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Map;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.JaasContext;
+import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
+
+/** Finds the principal that brokers give to the owner of a JAAS configuration or certificate. */
+final class Principals {
+    private Principals() {}
+
+    static String of(User.Identity identity) {
+        String text = Mount.secret(identity.file());
+        try {
+            return "User:" + (identity.jaasFile == null ? subject(text, identity.mappingRules) : username(text));
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException | KafkaException error) {
+            // The message of the JAAS parser may quote the password.
+            String what = identity.jaasFile == null
+                    ? "certificate that ssl.principal.mapping.rules match"
+                    : "JAAS configuration with a username";
+            throw new Refusal(identity.file() + " has no " + what + ". Correct the Secret.");
+        }
+    }
+
+    private static String username(String jaas) {
+        Object user = JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(jaas)))
+                .configurationEntries()
+                .get(0)
+                .getOptions()
+                .get("username");
+        if (user == null) throw new IllegalArgumentException();
+        return user.toString();
+    }
+
+    private static String subject(String pem, String rules) throws GeneralSecurityException, IOException {
+        InputStream text = new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
+        X509Certificate certificate =
+                (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(text);
+        return SslPrincipalMapper.fromRules(rules)
+                .getName(certificate.getSubjectX500Principal().getName());
+    }
+}

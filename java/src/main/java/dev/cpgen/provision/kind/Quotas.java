@@ -1,0 +1,102 @@
+package dev.cpgen.provision.kind;
+
+import dev.cpgen.provision.run.Change;
+import dev.cpgen.provision.run.Report.Outcome;
+import dev.cpgen.provision.run.Writer;
+import dev.cpgen.provision.state.Spec;
+import dev.cpgen.provision.state.User;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
+
+/** Quotas of users. */
+final class Quotas {
+    private final Admin admin;
+    private final Map<String, User> wanted;
+    private final Writer writer;
+
+    Quotas(Admin admin, Map<String, User> wanted, Writer writer) {
+        this.admin = admin;
+        this.wanted = wanted;
+        this.writer = writer;
+    }
+
+    /** Returns the quotas of each principal. Some may be for one client id of the user only. */
+    Map<String, Map<ClientQuotaEntity, Map<String, Double>>> existing() throws Exception {
+        Map<String, Map<ClientQuotaEntity, Map<String, Double>>> users = new HashMap<>();
+        ClientQuotaFilterComponent all = ClientQuotaFilterComponent.ofEntityType(ClientQuotaEntity.USER);
+        admin.describeClientQuotas(ClientQuotaFilter.contains(List.of(all)))
+                .entities()
+                .get()
+                .forEach((entity, quotas) -> {
+                    String name = entity.entries().get(ClientQuotaEntity.USER);
+                    users.computeIfAbsent("User:" + (name == null ? "*" : name), none -> new HashMap<>())
+                            .put(entity, quotas);
+                });
+        return users;
+    }
+
+    void reconcile(Set<String> principals) throws Exception {
+        Map<String, Map<ClientQuotaEntity, Map<String, Double>>> existing = null;
+        Map<String, Change<List<ClientQuotaAlteration>>> changes = new TreeMap<>();
+        for (String principal : principals) {
+            boolean isAbsent = Spec.goes(wanted.get(principal));
+            Map<String, Double> quotas = isAbsent ? Map.of() : wanted.get(principal).quotas;
+            if (quotas == null) continue;
+            if (existing == null) existing = existing();
+            Map<ClientQuotaEntity, Map<String, Double>> now = existing.getOrDefault(principal, Map.of());
+            List<ClientQuotaAlteration> parts = new ArrayList<>();
+            StringJoiner text = new StringJoiner(", ");
+            if (isAbsent) {
+                now.forEach((entity, old) -> parts.add(alteration(entity, old, quotas, text)));
+            } else {
+                // Kafka has quotas for all users that have none of their own.
+                String name = principal.equals("User:*") ? null : principal.substring(principal.indexOf(':') + 1);
+                ClientQuotaEntity entity = new ClientQuotaEntity(new HashMap<>());
+                entity.entries().put(ClientQuotaEntity.USER, name);
+                ClientQuotaAlteration part = alteration(entity, now.getOrDefault(entity, Map.of()), quotas, text);
+                if (!part.ops().isEmpty()) parts.add(part);
+            }
+            if (parts.isEmpty()) continue;
+            Outcome outcome = isAbsent ? Outcome.DELETED : Outcome.CHANGED;
+            changes.put(principal, new Change<>(outcome, "quotas: " + text, "change quotas: " + text, parts));
+        }
+        writer.change(changes, List::size, parts -> {
+            Map<ClientQuotaEntity, KafkaFuture<Void>> answers =
+                    admin.alterClientQuotas(Writer.flatten(parts)).values();
+            return Writer.join(parts, part -> answers.get(part.entity()));
+        });
+    }
+
+    private static ClientQuotaAlteration alteration(
+            ClientQuotaEntity entity, Map<String, Double> old, Map<String, Double> quotas, StringJoiner text) {
+        List<ClientQuotaAlteration.Op> operations = new ArrayList<>();
+        quotas.forEach((name, value) -> {
+            Double now = old.get(name);
+            if (value.equals(now)) return;
+            operations.add(new ClientQuotaAlteration.Op(name, value));
+            text.add(name + " " + (now == null ? "none" : plain(now)) + " to " + plain(value));
+        });
+        old.forEach((name, now) -> {
+            if (quotas.containsKey(name)) return;
+            operations.add(new ClientQuotaAlteration.Op(name, null));
+            text.add(name + " " + plain(now) + " to none");
+        });
+        return new ClientQuotaAlteration(entity, operations);
+    }
+
+    private static String plain(double number) {
+        return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+    }
+}

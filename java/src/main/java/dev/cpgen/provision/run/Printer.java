@@ -1,0 +1,6 @@
+package dev.cpgen.provision.run;
+
+/** The log of a run. */
+public interface Printer {
+    void print(String line);
+}

@@ -1,0 +1,110 @@
+//! The Deployment that applies what starts no Job: a revert, and a new password in a Secret.
+//!
+//! Its pod is replaced with every change of a state. A running pod might never see values that were reverted before the
+//! kubelet updated its files, and `kubectl rollout status` would have nothing to wait for.
+
+use kube_verdict::source::Findings;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, json};
+
+use super::super::derived::{add_program, program_files, program_plan, program_workload, single_strategy};
+use super::job::{Job, LOGINS, program_name};
+use super::{COMPONENT, index};
+use crate::model::part::resources::Resources;
+use crate::model::part::workload::Workload;
+use crate::model::resolved::{
+    Context, DEPLOYMENT, Files, Instance, InstancePlan, Kafka, SecretFiles, TemplateObject, check_resources,
+};
+
+/// The pod that watches the mounted state and Secrets. All settings that are not here are those of the Jobs.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct Watcher {
+    /// Deploy it. `false`: a revert and a new password take effect only when a Job runs.
+    pub enabled: bool,
+    /// CPU and memory.
+    pub resources: Resources,
+}
+
+impl Default for Watcher {
+    fn default() -> Watcher {
+        Watcher { enabled: true, resources: Resources::of("10m", "384Mi") }
+    }
+}
+
+/// `app.kubernetes.io/component` of the watcher.
+pub const ROLE: &str = "watcher";
+
+/// This file exists while all is applied.
+const READY: &str = "/tmp/ready";
+
+/// The most files of Secrets and ConfigMaps in one pod. With more, the Deployment may be too large for client-side apply.
+const MOST_FILES: usize = 800;
+
+/// Returns the watcher. Teams with very many users are divided among several.
+pub fn instances(context: &Context, kafka: &Kafka, jobs: &[Job], findings: &mut Findings) -> Vec<Instance> {
+    let own = &context.values.provisioning.watcher;
+    if !own.enabled {
+        return Vec::new();
+    }
+    check_resources(context, &["provisioning", "watcher", "resources"], &own.resources, findings);
+    let mut all = Vec::new();
+    let mut rest = jobs;
+    while !rest.is_empty() {
+        let mut files = 0;
+        let fits = |job: &&Job| {
+            files += job.parts.len() + job.secrets.count();
+            files <= MOST_FILES
+        };
+        let (some, others) = rest.split_at(rest.iter().take_while(fits).count().max(1));
+        let name = if all.is_empty() { ROLE.to_owned() } else { format!("{ROLE}-{}", all.len() + 1) };
+        all.push(instance(context, kafka, &name, some));
+        rest = others;
+    }
+    all
+}
+
+fn instance(context: &Context, kafka: &Kafka, name: &str, jobs: &[Job]) -> Instance {
+    let resources = context.values.provisioning.watcher.resources.clone();
+    let workload = Workload { resources, heap: None, ..program_workload(context) };
+    let base = program_plan(context, &COMPONENT, ROLE, &workload);
+    let mut plan = InstancePlan { cluster: Some(name), update_strategy: single_strategy(), ..base };
+    // Java itself needs much of a small container.
+    plan.java.heap.percent = 50;
+    let mut instance = Instance::new(context, &plan);
+    instance.service_account = jobs[0].instance.service_account.clone();
+    instance.readiness_probe = json!({
+        "exec": { "command": ["test", "-e", READY] }, "periodSeconds": 5, "timeoutSeconds": 5, "failureThreshold": 1,
+    });
+    add_program(&mut instance, program_name(context), false);
+    let mut config = program_files(&plan, kafka, &mut instance);
+    for (file, login) in jobs.iter().flat_map(|job| &job.logins) {
+        config.properties(file, login);
+    }
+    // The missing Secret of one team must not stop the others.
+    SecretFiles::optional(LOGINS, jobs.iter().map(|job| &job.secrets)).mount("logins", &mut instance.storage);
+    let parts = jobs.iter().flat_map(|job| job.parts.iter().map(|part| (job.team.unwrap_or("_platform"), part)));
+    let sources = parts.map(|(folder, part)| {
+        json!({ "name": part.config_map, "items": [{ "key": part.file, "path": format!("{folder}/{}", part.file) }] })
+    });
+    index::mount(context, &mut instance, sources);
+    // The Jobs have reported all mistakes in these settings.
+    instance.add_files(context, &plan, config, Files::default(), &mut Findings::default());
+    rename_config(&mut instance);
+    let deployment = instance.object(DEPLOYMENT, Map::new());
+    instance.objects.push(TemplateObject { args: vec!["--watch", READY], ..deployment });
+    instance
+}
+
+/// A team may be called `watcher` too. Its ConfigMaps have suffixes, so the watcher's has none.
+fn rename_config(instance: &mut Instance) {
+    for object in &mut instance.objects {
+        object.name.clone_from(&instance.name);
+        object.template = "configmap-watcher.yaml";
+        object.file = object.template.to_owned();
+    }
+    for volume in instance.storage.volumes.iter_mut().filter(|volume| volume["name"] == "config") {
+        volume["configMap"]["name"] = instance.name.as_str().into();
+    }
+}

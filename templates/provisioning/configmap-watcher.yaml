@@ -1,0 +1,1 @@
+{% include "part/configmap.yaml" %}
