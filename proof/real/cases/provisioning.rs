@@ -14,6 +14,7 @@ use crate::real::cluster::api::{has, name};
 use crate::real::cluster::process::wait;
 use crate::real::platform::Platform;
 use crate::real::stand::Stand;
+use crate::support::pages::pruned_kinds;
 
 /// This case runs on real nodes.
 pub const CASES: &[Case] = &[Case {
@@ -35,6 +36,7 @@ fn through_changes_and_kills(stand: &mut Stand) -> Result<String> {
         &platform,
         "first",
         &json!({
+            "kafka": { "listeners": { "apps": { "port": 9094, "authentication": { "scramSha512": {} } } } },
             "topics": { "orders": orders, "old": { "partitions": 1 } },
             "connectors": { "lines": connector("FileStreamSource", json!({ "file": "/tmp/lines", "topic": "orders" })) },
         }),
@@ -42,19 +44,29 @@ fn through_changes_and_kills(stand: &mut Stand) -> Result<String> {
     let platform = stand.platform(platform)?;
     platform.wait(&stand.cluster, BOOT)?;
     let runs = Runs { stand, platform: &platform };
-    runs.ends(&runs.job(&platform)?, &["topic orders: created", "topic old: created", "connector lines: created"])?;
+    runs.ends(&runs.job(&platform)?, &["topic orders: created", "topic old: created"])?;
 
     // Somebody changes a topic. The CronJob reports it, and repairs it if the values say so.
     let client = Client::inside(&stand.cluster, &platform, Line::V8)?;
     let drift = ["--alter", "--entity-type", "topics", "--entity-name", "orders", "--add-config", "retention.ms=5"];
     client.tool("kafka-configs", &drift)?;
-    let found = "topic orders: retention.ms 5 to 86400000";
     runs.start("compare")?;
-    runs.says("compare", &["This run changes nothing", found])?;
+    runs.says("compare", &["This run changes nothing", "topic orders: would change retention.ms 5 to 86400000"])?;
+    runs.documented("kubectl wait job")?;
     let platform = edit(stand, &platform, "repair", &json!({ "provisioning": { "repair": true } }))?;
     platform.apply(&stand.cluster)?;
-    runs.start("repair")?;
-    runs.ends("repair", &[found])?;
+    runs.ends(&runs.job(&platform)?, &["topic orders: retention.ms 5 to 86400000"])?;
+
+    // A revert starts no Job, and the watcher applies it.
+    let longer =
+        edit(stand, &platform, "longer", &json!({ "topics": { "orders": { "config": { "retention.ms": -1 } } } }))?;
+    longer.apply(&stand.cluster)?;
+    runs.ends(&runs.job(&longer)?, &["topic orders: retention.ms 86400000 to -1"])?;
+    let begin = Instant::now();
+    platform.apply(&stand.cluster)?;
+    runs.documented("kubectl rollout status")?;
+    let revert = begin.elapsed().as_secs();
+    let rotation = rotate(&runs, &platform)?;
     runs.start("again")?;
     runs.ends("again", &["topics: 0 created, 0 changed, 0 deleted, 2 unchanged, 0 failed"])?;
 
@@ -88,15 +100,58 @@ fn through_changes_and_kills(stand: &mut Stand) -> Result<String> {
     let begin = Instant::now();
     platform.apply(&stand.cluster)?;
     let job = runs.job(&platform)?;
-    let killed = runs.says(&job, &["topic orders: 1 to 3 replicas"])?;
+    let killed = runs.says(&job, &["topic orders waits: its replicas move"])?;
     stand.cluster.ask(&["delete", "pod", &killed, "-n", &platform.namespace, "--grace-period=0", "--force"])?;
-    runs.ends(&job, &["throttle removed"])?;
+    runs.ends(&job, &[])?;
     let seconds = begin.elapsed().as_secs_f64();
     let listed = client.tool("kafka-topics", &["--list"])?;
     let count = listed.lines().filter(|topic| topic.starts_with("many-")).count();
     ensure!(count == MANY, "{count} of {MANY} topics are there");
+    let orders = client.tool("kafka-topics", &["--describe", "--topic", "orders"])?;
+    ensure!(orders.contains("ReplicationFactor: 3") && !orders.contains("throttled"), "{orders}");
+    runs.documented("kubectl rollout status")?;
+    prune(&runs)?;
     stand.clear()?;
-    Ok(format!("drift, a failing connector and a killed run are repaired; {MANY} topics in {seconds:.0} s"))
+    Ok(format!("a revert in {revert} s, a new password in {rotation} s; {MANY} topics after a kill in {seconds:.0} s"))
+}
+
+/// Changes a Secret, and returns the seconds until Kafka has the new password.
+fn rotate(runs: &Runs, platform: &Platform) -> Result<u64> {
+    let (cluster, namespace) = (&runs.stand.cluster, &platform.namespace);
+    cluster.ask(&["create", "secret", "generic", "shop", "-n", namespace, "--from-literal=password=first"])?;
+    let user = json!({ "authentication": { "scramSha512": { "secret": "shop", "key": "password" } } });
+    let platform = edit(runs.stand, platform, "user", &json!({ "users": { "shop": user } }))?;
+    platform.apply(cluster)?;
+    runs.ends(&runs.job(&platform)?, &["topics: 0 created, 0 changed"])?;
+    runs.documented("kubectl rollout status")?;
+    let begin = Instant::now();
+    cluster.ask(&["patch", "secret", "shop", "-n", namespace, "-p", r#"{"stringData":{"password":"second"}}"#])?;
+    let watcher = format!("deployment/{}-provisioning-watcher", platform.name);
+    wait("the new password", Duration::from_secs(BOOT), || {
+        let log = cluster.ask(&["logs", "-n", namespace, &watcher])?;
+        ensure!(log.contains("user shop: new password"), "{log}");
+        Ok(begin.elapsed().as_secs())
+    })
+}
+
+/// The documented flags remove what is no longer rendered, and no PVC.
+fn prune(runs: &Runs) -> Result<()> {
+    let (cluster, namespace) = (&runs.stand.cluster, &runs.platform.namespace);
+    let less = json!({ "topics": null, "connectors": null, "connect": { "enabled": false } });
+    let file = cluster.folder().join("pruned.yaml").display().to_string();
+    fs::write(&file, edit(runs.stand, runs.platform, "less", &less)?.render()?)?;
+    let names = |kinds: &str| cluster.ask(&["get", kinds, "-n", namespace, "-o", "name"]);
+    let claims = names("pvc")?;
+    let selector = format!("cpgen.dev/platform={}", runs.platform.name);
+    let kinds: Vec<String> = pruned_kinds().iter().map(|kind| format!("--prune-allowlist={kind}")).collect();
+    let mut args = vec!["apply", "-n", namespace, "-f", &file, "--prune", "-l", &selector];
+    args.extend(kinds.iter().map(String::as_str));
+    cluster.ask(&args)?;
+    let left = names("cm,svc,sa,pdb,deploy,netpol,cronjob")?;
+    let others: Vec<&str> =
+        left.lines().filter(|name| name.contains("-connect") || name.contains("-provisioning")).collect();
+    ensure!(matches!(others[..], [only] if only.ends_with("-index")) && names("pvc")? == claims, "{left}");
+    Ok(())
 }
 
 fn connector(class: &str, own: Value) -> Value {
@@ -125,6 +180,15 @@ impl Runs<'_> {
         let names = platform.with(&["-o", "name"]).render()?;
         let job = names.lines().find_map(|line| line.strip_prefix("job.batch/"));
         job.map(str::to_owned).context("no Job is rendered")
+    }
+
+    /// Runs the command of the manual that begins so.
+    fn documented(&self, start: &str) -> Result<()> {
+        let page = include_str!("../../../docs/provisioning.md");
+        let line = page.lines().find(|line| line.starts_with(start)).context("the page has no such command")?;
+        let line = line.replace("orders", &self.platform.name).replace("shop", &self.platform.namespace);
+        self.stand.cluster.ask(&line.split(' ').skip(1).collect::<Vec<_>>())?;
+        Ok(())
     }
 
     /// Starts the CronJob now.
