@@ -119,4 +119,8 @@ fn the_recorder_passes_its_own_tests() {
     let module = concat!(env!("CARGO_MANIFEST_DIR"), "/proof/real/go/recorder");
     let test = crate::go::output(Command::new("go").args(["test", "./..."]).current_dir(module));
     assert!(test.status.success(), "{}", String::from_utf8_lossy(&test.stdout));
+    for (linter, args) in [("go", ["vet", "./..."]), ("gofmt", ["-l", "."])] {
+        let run = crate::go::output(Command::new(linter).args(args).current_dir(module));
+        assert!(run.status.success() && run.stdout.is_empty(), "{run:?}");
+    }
 }
