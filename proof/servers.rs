@@ -79,7 +79,9 @@ struct Pod {
 /// Returns the pods of all servers with known properties, which are all except ZooKeeper. A workload has several
 /// different pods if there are files for single IDs.
 fn pods(objects: &Objects) -> BTreeSet<Pod> {
-    let known = |workload: &&Value| container(workload)["name"] != "zookeeper";
+    // The provisioning watcher is no server.
+    let known =
+        |workload: &&Value| !["zookeeper", "provisioning"].iter().any(|name| container(workload)["name"] == *name);
     objects.workloads().filter(known).flat_map(|workload| pods_of(objects, workload)).collect()
 }
 

@@ -208,6 +208,7 @@ const NOT_RENDERED: &[(&str, &str)] = &[
     ("naming.overrides.qzname", "chooses a component"),
     ("kafka.brokers.qzname.advertise.qzname", "chooses a listener"),
     ("connect.clusters.qzname.authentication.clients", "other components use the main cluster"),
+    ("restProxy.authentication.clients", "no component is a client of REST Proxy"),
     ("kafka.listeners.qzname.tls.clientSecret", "the platform's components use another listener"),
     ("authentication.plain.clients", "the platform's components use another listener"),
     ("qzname.authentication.scramSha256.secret", "the platform's components use another listener"),
@@ -338,6 +339,9 @@ fn around(field: &Field) -> Value {
     }
     match path.as_str() {
         "schemaRegistry.authentication.clients" => merge(&mut value, &json!({"restProxy": {"enabled": true}})),
+        "ksql.authentication.clients" | "ksql.clusters.qzname.authentication.clients" => {
+            at(&mut value, &[&parent(2)[..], &["queries"]].concat(), json!({"inline": "DROP STREAM a;"}));
+        }
         "connect.authentication.clients" => {
             merge(&mut value, &json!({"ksql": {"enabled": true, "serviceId": "s"}}));
         }
@@ -544,9 +548,19 @@ fn meant(object: &Value) -> Value {
     if let Some(annotations) = value.pointer_mut("/spec/template/metadata/annotations").and_then(Value::as_object_mut) {
         annotations.remove("cpgen.dev/config-checksum");
     }
+    // `${x}` gets an annotation, so that it stays text under Flux too.
+    let annotations = value["metadata"].as_object_mut().and_then(|metadata| metadata.shift_remove("annotations"));
+    let mut annotations = annotations.and_then(|all| all.as_object().cloned()).unwrap_or_default();
+    annotations.shift_remove("kustomize.toolkit.fluxcd.io/substitute");
+    value["metadata"]["annotations"] = annotations.into();
     // The name of a Job ends with a checksum too.
     if value["kind"] == "Job" {
         value["metadata"]["name"] = Value::Null;
+    }
+    for job in ["/spec", "/spec/jobTemplate/spec"] {
+        if let Some(Value::Array(env)) = value.pointer_mut(&format!("{job}/template/spec/containers/0/env")) {
+            env.retain(|variable| variable["name"] != "CPGEN_REVISION");
+        }
     }
     if value["kind"] == "ConfigMap"
         && let Some(data) = value.get_mut("data").and_then(Value::as_object_mut)
@@ -556,8 +570,11 @@ fn meant(object: &Value) -> Value {
             *content = match name.as_str() {
                 name if name.ends_with(".json") => {
                     let mut state: Value = serde_json::from_str(text).expect("the program reads it");
-                    // A checksum.
+                    // Checksums.
                     state["state"] = Value::Null;
+                    for scope in state["scopes"].as_object_mut().into_iter().flat_map(Map::values_mut) {
+                        scope["state"] = Value::Null;
+                    }
                     json!({"json": state})
                 }
                 name if name.ends_with(".properties") => json!({"entries": entries(text)}),

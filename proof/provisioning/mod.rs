@@ -226,7 +226,8 @@ fn check_disks(platform: &Platform) {
 /// Changes that somebody else made are reported and taken back.
 fn repair(platform: &Platform) {
     let drift = "--alter --entity-type topics --entity-name orders --add-config retention.ms=5,max.message.bytes=99";
-    assert_eq!(platform.run("kafka-configs", drift).code, 0);
+    platform.must("kafka-configs", drift);
+    platform.shows("kafka-configs", "--describe --topic orders", |all| all.contains("retention.ms=5 "));
     platform.folder.write("password", "second");
     let differences = "
         topic orders: retention.ms 5 to 86400000, max.message.bytes 99 to default
@@ -280,12 +281,13 @@ fn change(platform: &Platform) {
         connector failing: restarted, because task 0 failed: java.nio.file.NoSuchFileException: /nowhere/file
         connector failing FAILED: task 0 failed: java.nio.file.NoSuchFileException: /nowhere/file. 3 restarts did not help: look at the logs of Connect.
         schema carts FAILED: Schema being registered is incompatible with an earlier schema for subject \"carts\", details: [{errorType:'READER_FIELD_MISSING_DEFAULT_VALUE', description:'The field 'weight' at path '/fields' in the new schema has no default value and is missing in the old schema'}]. Correct the values.
+        schema all FAILED: it refers to carts, which failed.
         statement 2 FAILED: it has changed after it ran. Restore its text from Git, and add a statement at the end that changes the result.
         statement 3 FAILED: it follows statement 2, which failed.
         topics: 0 created, 1 changed, 0 deleted, 0 unchanged, 1 failed
         users: 0 created, 1 changed, 0 deleted, 1 unchanged, 0 failed
         connectors: 0 created, 1 changed, 0 deleted, 0 unchanged, 1 failed
-        schemas: 0 created, 0 changed, 0 deleted, 1 unchanged, 1 failed
+        schemas: 0 created, 0 changed, 0 deleted, 0 unchanged, 2 failed
         statements: 0 created, 0 changed, 0 deleted, 1 unchanged, 2 failed",
     );
 }
@@ -350,9 +352,10 @@ fn interrupt(platform: &Platform) {
         topics: 0 created, 1 changed, 0 deleted, 0 unchanged, 0 failed",
     );
     platform.shows("kafka-configs", describe, |all| !all.contains("throttled"));
-    let brokers = platform.must("kafka-configs", "--describe --entity-type brokers");
-    let rates: Vec<&str> = brokers.lines().filter(|line| line.contains("throttled")).collect();
-    assert!(matches!(rates[..], [only] if only.contains(rate)), "{brokers}");
+    platform.shows("kafka-configs", "--describe --entity-type brokers", |all| {
+        let rates: Vec<&str> = all.lines().filter(|line| line.contains("throttled")).collect();
+        matches!(rates[..], [only] if only.contains(rate))
+    });
     platform.shows("kafka-topics", "--describe --topic orders", |all| all.contains("ReplicationFactor: 3"));
 }
 
@@ -413,10 +416,11 @@ fn thousands_of_topics_take_few_requests() {
     let all = |config: Value| -> Value {
         (0..5000).map(|number| (format!("topic-{number}"), json!({ "partitions": 1, "config": config }))).collect()
     };
-    for config in [json!({}), json!({ "retention.ms": "5" })] {
+    for (config, shown) in [(json!({}), "topic-999"), (json!({ "retention.ms": "5" }), "retention.ms=5")] {
         let manifests = Manifests::of(&platform, &json!({ "topics": all(config) }));
         manifests.job("").ends(0, &["0 failed"]);
-        platform.shows("kafka-configs", "--describe --topic topic-999", |_| true);
+        // The broker learns of this one last.
+        platform.shows("kafka-configs", "--describe --topic topic-999", |all| all.contains(shown));
         manifests.cron_job("").ends(0, &["topics: would create 0, change 0, delete 0; 5000 unchanged, 0 failed"]);
     }
     let writes = platform.requests(&["CreateTopics", "IncrementalAlterConfigs", "DescribeConfigs", "Produce"]);

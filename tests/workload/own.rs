@@ -523,6 +523,17 @@ fn provisioning() -> Vec<Case> {
             .top(json!({ "provisioning": { "repair": true } })),
         case("moveThrottle", json!({ "moveThrottle": "7Ki" }), move |i| settings(i)["moveThrottle"] == 7168),
         case("maxDeletions", json!({ "maxDeletions": 0 }), move |i| settings(i)["maxDeletions"] == 0),
+        case("recordTopic", json!({ "recordTopic": "own" }), move |i| settings(i)["record"]["topic"] == "own"),
+        refused("foreignGrants", json!({ "foreignGrants": "forbid" }), "foreign-grant").top(json!({
+            "teams": { "a": { "owns": ["a."], "users": { "a.b": { "acls": [{ "topic": "c", "operations": ["Read"] }] } } } },
+        })),
+        case("watcher.enabled", json!({ "watcher": { "enabled": false } }), |i| {
+            !i.pod().is_null() && i.get("Deployment", "-watcher").is_null()
+        }),
+        case("watcher.resources", json!({ "watcher": { "resources": { "requests": { "cpu": "7m" }, "limits": { "memory": "1Gi" } } } }), |i| {
+            let resources = &i.objects.pod("orders-provisioning-watcher")["containers"][0]["resources"];
+            resources["requests"]["cpu"] == "7m" && resources["limits"]["memory"] == "1Gi"
+        }),
     ];
     all.into_iter().map(|case| case.on(&["provisioning"])).collect()
 }

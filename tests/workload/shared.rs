@@ -433,7 +433,8 @@ fn volumes() -> Vec<Case> {
 fn gone(i: &Instance) -> bool {
     let own = |object: &&Value| {
         let name = object["metadata"]["name"].as_str().unwrap_or_default();
-        name == i.name || name.strip_prefix(&i.name).is_some_and(|rest| rest.starts_with('-'))
+        // The index of provisioning stays, and tells leftover Jobs to stop.
+        name == i.name || name.strip_prefix(&i.name).is_some_and(|rest| rest.starts_with('-') && rest != "-index")
     };
     i.objects.0.len() > 10 && i.objects.0.iter().find(own).is_none()
 }
