@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpStream;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
@@ -10,15 +10,19 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
+use crate::loopback::own_address;
 use crate::properties::jars;
 use crate::support::binary::Folder;
 
-trials![changes_do_what_diff_says];
+trials![; long: changes_do_what_diff_says];
 
 const ID: &str = "eojffXEiJXlsuG6QB6v77w";
 
 /// How long a node may take until it serves clients.
 const PATIENCE: Duration = Duration::from_secs(120);
+
+/// On a busy machine, a node would give up before [`PATIENCE`] ends.
+const TIMEOUTS: &str = "initial.broker.registration.timeout.ms=600000\nzookeeper.connection.timeout.ms=600000\n";
 
 /// A node of Kafka: its release, its cluster id, and the properties that matter here.
 #[derive(Clone, Copy, Debug)]
@@ -179,26 +183,16 @@ fn complete(properties: &str) -> String {
 fn boot(node: Node, folder: &Path, patience: Duration) -> Fate {
     let Node(release, id, properties) = node;
     let is_first = !folder.join("data").exists();
-    let free = [0; 4].map(|_| TcpListener::bind(("127.0.0.1", 0)).expect("a free port"));
-    let ports = free.each_ref().map(|listener| listener.local_addr().expect("it has an address").port());
-    drop(free);
-    let places = [
-        ("localhost:9092", ports[0]),
-        ("localhost:9093", ports[1]),
-        ("localhost:9094", ports[2]),
-        ("localhost:2181", ports[3]),
-    ];
-    let text =
-        places.iter().fold(complete(properties), |text, (old, port)| text.replace(old, &format!("127.0.0.1:{port}")));
+    let address = own_address();
+    let text = complete(properties).replace("localhost", &address);
     let text = text.replace("/data", &folder.join("data").display().to_string());
     let file = folder.join("server.properties");
-    fs::write(&file, text).expect("the file is written");
+    fs::write(&file, format!("{text}\n{TIMEOUTS}")).expect("the file is written");
 
     let zookeeper = properties.contains("zookeeper").then(|| {
         let settings = format!(
-            "dataDir={}\nclientPort={}\nadmin.enableServer=false\n",
-            folder.join("zookeeper").display(),
-            ports[3]
+            "dataDir={}\nclientPortAddress={address}\nclientPort=2181\nadmin.enableServer=false\n",
+            folder.join("zookeeper").display()
         );
         fs::write(folder.join("zookeeper.properties"), settings).expect("the file is written");
         let class = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
@@ -214,7 +208,7 @@ fn boot(node: Node, folder: &Path, patience: Duration) -> Fate {
     }
     let mut kafka = Process::start(java(release, "kafka.Kafka").arg(&file));
     let end = Instant::now() + patience;
-    while TcpStream::connect(("127.0.0.1", ports[0])).is_err() {
+    while TcpStream::connect((&*address, 9092)).is_err() {
         if kafka.0.try_wait().expect("the process is known").is_some() {
             return Fate::Stops;
         }
@@ -225,7 +219,7 @@ fn boot(node: Node, folder: &Path, patience: Duration) -> Fate {
     }
     if is_first {
         let mut create = java("3.2.3", "kafka.admin.TopicCommand");
-        create.args(["--create", "--topic", "orders", "--bootstrap-server", &format!("127.0.0.1:{}", ports[0])]);
+        create.args(["--create", "--topic", "orders", "--bootstrap-server", &format!("{address}:9092")]);
         assert!(create.status().expect("java runs").success(), "the topic is created");
     }
     // A broker first puts the data of unknown topics aside.

@@ -48,5 +48,5 @@ pub fn module(path: &str, version: &str) -> PathBuf {
 
 /// Runs a `go` command.
 pub fn output(go: &mut Command) -> Output {
-    go.output().expect("this trial needs Go: https://go.dev/dl")
+    go.envs(crate::real::build::go::ENVIRONMENT).output().expect("this trial needs Go: https://go.dev/dl")
 }

@@ -1,11 +1,18 @@
 //! Proofs that need a real Kubernetes, real Kafka, Go, Python or root. `cargo test` leaves them out; `cargo test --test
 //! proof -- FILTER` runs them. A proof whose tools are missing fails and names them.
 
-/// Defines `trials()`, which returns the functions as trials that are named after their paths.
+/// Defines `trials()`, which returns the functions as trials that are named after their paths. Those behind `long:` are
+/// ignored outside the long run.
 macro_rules! trials {
-    [$($function:ident),* $(,)?] => {
+    [$($function:ident),* $(,)? $(; long: $($long:ident),+ $(,)?)?] => {
         pub fn trials() -> Vec<libtest_mimic::Trial> {
-            vec![$($crate::trial(concat!(module_path!(), "::", stringify!($function)), $function)),*]
+            vec![
+                $($crate::trial(concat!(module_path!(), "::", stringify!($function)), $function),)*
+                $($(
+                    $crate::trial(concat!(module_path!(), "::", stringify!($long)), $long)
+                        .with_ignored_flag(!$crate::real::Scope::is_long()),
+                )+)?
+            ]
         }
     };
 }
@@ -19,6 +26,7 @@ mod differential;
 mod expressions;
 mod go;
 mod kubeconform;
+mod loopback;
 mod mirror;
 mod monitoring;
 mod new_component;
@@ -48,11 +56,14 @@ mod workload {
 }
 
 use std::process::ExitCode;
-use std::thread;
+use std::time::Instant;
 
 use anyhow::Result;
 use libtest_mimic::{Arguments, Trial};
 use real::Scope;
+
+/// From this duration on, a trial prints how long it took.
+const SLOW_SECONDS: u64 = 20;
 
 fn main() -> ExitCode {
     let arguments = Arguments::from_args();
@@ -87,21 +98,24 @@ fn main() -> ExitCode {
 
 /// Runs the cases on a real Kubernetes, which mostly wait, and the other trials beside them. Returns true if all passed.
 fn run(scope: Scope, arguments: &Arguments) -> Result<bool> {
-    thread::scope(|threads| {
-        let others = threads.spawn(|| libtest_mimic::run(arguments, trials()));
-        let sandboxes = real::start(scope, arguments);
-        let mut passed = others.join().is_ok_and(|conclusion| !conclusion.has_failed());
-        for sandbox in sandboxes? {
-            passed &= sandbox.end()?;
-        }
-        Ok(passed)
-    })
+    // The cases take longest, so their builds get the whole machine.
+    let sandboxes = real::start(scope, arguments);
+    let mut passed = !libtest_mimic::run(arguments, trials()).has_failed();
+    for sandbox in sandboxes? {
+        passed &= sandbox.end()?;
+    }
+    Ok(passed)
 }
 
 fn trial(path: &str, run: fn()) -> Trial {
     let name = path.split_once("::").map_or(path, |(_, name)| name);
+    let shown = name.to_owned();
     Trial::test(name, move || {
+        let begin = Instant::now();
         run();
+        if begin.elapsed().as_secs() >= SLOW_SECONDS {
+            eprintln!("{shown} took {} s", begin.elapsed().as_secs());
+        }
         Ok(())
     })
 }

@@ -6,7 +6,7 @@ use std::process::Command;
 
 use crate::support::binary::project;
 
-trials![the_steps_of_the_page_are_enough];
+trials![; long: the_steps_of_the_page_are_enough];
 
 fn the_steps_of_the_page_are_enough() {
     let copy = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("new-component");

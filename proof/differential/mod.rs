@@ -10,7 +10,7 @@ pub mod corpus;
 mod disagreement;
 mod judge;
 mod mutate;
-mod options;
+pub mod options;
 mod peer;
 pub mod random;
 mod reach;

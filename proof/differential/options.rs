@@ -4,6 +4,8 @@ use std::env;
 
 use kube_verdict::schema::Minor;
 
+use crate::real::Scope;
+
 /// The default number of mutants.
 const MUTANTS: usize = 6_000;
 
@@ -16,7 +18,8 @@ pub struct Options {
     pub seed: u64,
     /// The only kind to test (`CPGEN_KIND`).
     pub kind: Option<String>,
-    /// The minor versions to test (`CPGEN_MINORS=30,37`). By default the oldest and the newest, or all in a long run.
+    /// The minor versions to test (`CPGEN_MINORS=30,37`). By default the newest, in the long run also the oldest, and
+    /// with many mutants all.
     pub minors: Vec<Minor>,
     /// The number of mutants that kubeconform judges too (`CPGEN_PEER`).
     pub sample: usize,
@@ -32,17 +35,23 @@ impl Options {
         let minors = match env::var("CPGEN_MINORS") {
             Ok(list) => list.split(',').map(minor).collect(),
             Err(_) if is_long => Minor::all().collect(),
-            Err(_) => Minor::all().next().into_iter().chain([Minor::newest()]).collect(),
+            Err(_) => usual_minors(),
         };
+        let sample = if is_long { 20_000 } else { 500 * usize::from(Scope::is_long()) };
         Options {
             mutants: asked.map_or(MUTANTS, |asked| asked as usize),
             seed: number("CPGEN_SEED").unwrap_or(1),
             kind: env::var("CPGEN_KIND").ok(),
             minors,
-            sample: number("CPGEN_PEER").map_or(if is_long { 20_000 } else { 500 }, |sample| sample as usize),
+            sample: number("CPGEN_PEER").map_or(sample, |sample| sample as usize),
             examples: number("CPGEN_EXAMPLES").unwrap_or(20) as usize,
         }
     }
+}
+
+/// Returns the newest minor version, in the long run behind the oldest. Each needs an oracle of its own.
+pub fn usual_minors() -> Vec<Minor> {
+    Minor::all().next().filter(|_| Scope::is_long()).into_iter().chain([Minor::newest()]).collect()
 }
 
 fn number(name: &str) -> Option<u64> {

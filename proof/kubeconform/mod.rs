@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use crate::readback::decoded;
 
-trials![verdicts_agree_but_where_the_server_sides_with_cpgen, every_flag_and_every_defect_has_a_test];
+trials![every_flag_and_every_defect_has_a_test; long: verdicts_agree_but_where_the_server_sides_with_cpgen];
 
 /// Returns the folder of kubeconform, its schemas and the judged files.
 pub fn work() -> PathBuf {

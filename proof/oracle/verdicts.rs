@@ -1,11 +1,11 @@
 //! Tests the oracle with manifests and updates whose verdict by a real API server is known.
 
+use kube_verdict::schema::Minor;
+
 use super::{Answer, Oracle, Request};
+use crate::differential::options::usual_minors;
 
 trials![new_objects, changed_objects, defaults_and_warnings, what_cannot_be_read_is_an_answer_and_not_the_end];
-
-/// The oldest and the newest minor version with an oracle.
-const MINORS: [u32; 2] = [30, 37];
 
 /// Definitions of the custom resources in the other two files.
 const DEFINITIONS: &str = include_str!("definitions.yaml");
@@ -34,7 +34,7 @@ fn changed_objects() {
 /// Checks that the answers of the oracles match the verdicts above the documents.
 fn compare(documents: &[&str], requests: &[Request]) {
     let mut wrong = Vec::new();
-    for minor in MINORS {
+    for minor in usual_minors().into_iter().map(Minor::number) {
         let oracle = Oracle::new(minor).unwrap();
         let definitions: Vec<Request> = DEFINITIONS.split("---\n").map(Request::define).collect();
         for answer in oracle.judge(&definitions).unwrap() {
@@ -71,7 +71,7 @@ fn defaults_and_warnings() {
     let service = "{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{port: 80}]}}";
     let pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, \
                spec: {containers: [{name: a, image: b, env: [{name: A}, {name: A}]}]}}";
-    for minor in MINORS {
+    for minor in usual_minors().into_iter().map(Minor::number) {
         let oracle = Oracle::new(minor).unwrap();
         let [defaulted, warned] = &oracle.judge(&[Request::defaulted(service), Request::create(pod)]).unwrap()[..]
         else {
@@ -87,11 +87,11 @@ fn defaults_and_warnings() {
 fn what_cannot_be_read_is_an_answer_and_not_the_end() {
     let texts = ["", "a: [", "kind: A", "[]", "apiVersion: v1\nkind: ConfigMapList\nitems: []", "{\"kind\": 1}"];
     let requests: Vec<Request> = texts.iter().copied().map(Request::create).collect();
-    for answer in Oracle::new(MINORS[1]).unwrap().judge(&requests).unwrap() {
+    for answer in Oracle::new(Minor::newest().number()).unwrap().judge(&requests).unwrap() {
         assert!(!answer.accepted && !answer.decode.is_empty(), "{answer:?}");
     }
     let taken = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}";
-    let oracle = Oracle::new(MINORS[1]).unwrap();
+    let oracle = Oracle::new(Minor::newest().number()).unwrap();
     let many = vec![Request::create(taken); 5000];
     assert!(oracle.judge(&many).unwrap().iter().all(|answer| answer.accepted));
     assert!(oracle.judge(&many[..1]).unwrap()[0].accepted, "it is ready for more");

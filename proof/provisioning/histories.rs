@@ -20,7 +20,7 @@ struct Wish {
 
 pub fn random_histories_end_in_the_last_values() {
     let platform = Platform::start(Line::V7, 1);
-    let count = if matches!(Scope::from_environment(), Ok(Scope::All)) { 20 } else { 2 };
+    let count = if Scope::is_long() { 20 } else { 2 };
     (0..count).for_each(|seed| run(&platform, seed));
 }
 

@@ -27,11 +27,12 @@ trials![
     the_jars_are_those_of_their_checked_source,
     the_second_day_does_no_harm,
     random_histories_end_in_the_last_values,
-    kafka_3_9_becomes_what_the_state_says,
     kafka_4_3_becomes_what_the_state_says,
-    thousands_of_topics_take_few_requests,
+    consumer_groups_of_kafka_4_3_are_measured;
+    long:
+    kafka_3_9_becomes_what_the_state_says,
     consumer_groups_of_kafka_3_9_are_measured,
-    consumer_groups_of_kafka_4_3_are_measured,
+    thousands_of_topics_take_few_requests,
 ];
 
 /// Maven runs the formatter, the linter and the unit tests too.
@@ -416,11 +417,11 @@ fn thousands_of_topics_take_few_requests() {
     let all = |config: Value| -> Value {
         (0..5000).map(|number| (format!("topic-{number}"), json!({ "partitions": 1, "config": config }))).collect()
     };
-    for (config, shown) in [(json!({}), "topic-999"), (json!({ "retention.ms": "5" }), "retention.ms=5")] {
+    for (config, shown) in [(json!({}), "Topic: topic-999"), (json!({ "retention.ms": "5" }), "retention.ms=5")] {
         let manifests = Manifests::of(&platform, &json!({ "topics": all(config) }));
         manifests.job("").ends(0, &["0 failed"]);
         // The broker learns of this one last.
-        platform.shows("kafka-configs", "--describe --topic topic-999", |all| all.contains(shown));
+        platform.shows("kafka-topics", "--describe --topic topic-999", |all| all.contains(shown));
         manifests.cron_job("").ends(0, &["topics: would create 0, change 0, delete 0; 5000 unchanged, 0 failed"]);
     }
     let writes = platform.requests(&["CreateTopics", "IncrementalAlterConfigs", "DescribeConfigs", "Produce"]);

@@ -3,12 +3,12 @@
 use std::io::Write;
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
-use std::sync::atomic::{AtomicU8, Ordering};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
+use crate::loopback::own_address;
 use crate::real::build::{Line, file_connectors, libraries, main_class, settings_flag};
 use crate::support::binary::{Folder, Run, finish, project};
 
@@ -32,9 +32,7 @@ pub struct Platform {
 impl Platform {
     /// Begins to start the brokers, and does not wait for them.
     pub fn start(line: Line, brokers: u32) -> Platform {
-        let [.., high, low] = std::process::id().to_be_bytes();
-        static PLATFORMS: AtomicU8 = AtomicU8::new(100);
-        let address = format!("127.{high}.{low}.{}", PLATFORMS.fetch_add(1, Ordering::Relaxed));
+        let address = own_address();
         let mut platform = Platform { line, address, folder: Folder::new(), brokers, processes: Vec::new() };
         platform.start_brokers();
         let address = &platform.address;

@@ -45,6 +45,11 @@ impl Scope {
             Ok(other) => bail!("CPGEN_REAL is `{other}`: write core, all or existing"),
         }
     }
+
+    /// True in the long run.
+    pub fn is_long() -> bool {
+        matches!(Scope::from_environment(), Ok(Scope::All))
+    }
 }
 
 /// Builds what the chosen cases need, and starts them in one sandbox or in two: cases without real nodes use the time

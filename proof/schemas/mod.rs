@@ -17,6 +17,7 @@ use kube_verdict::schema::Minor;
 use crate::go;
 
 trials![
+    ; long:
     tables_are_what_kubernetes_published,
     lifecycles_are_what_kubernetes_published,
     definitions_are_what_projects_published,

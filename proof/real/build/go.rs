@@ -72,18 +72,23 @@ const MODULES: &[Module] = &[
     ),
 ];
 
+/// The environment of all builds, so that they share compiled packages. Without debug information and with less garbage
+/// collection, the compiler is faster.
+pub const ENVIRONMENT: [(&str, &str); 4] =
+    [("CGO_ENABLED", "0"), ("GOFLAGS", "-trimpath -gcflags=all=-dwarf=false"), ("GOWORK", "off"), ("GOGC", "400")];
+
 /// The names of the one binary that contains all programs of Kubernetes.
 const KUBERNETES: &[&str] =
     &["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "kubectl"];
 
 /// Returns the flags for reproducible builds. The tags leave out the cloud clients of Prometheus, which are most of its
 /// code.
-fn flags(name: &str) -> [&'static str; 4] {
+fn flags(name: &str) -> [&'static str; 3] {
     let tags = match name {
         "prometheus" => "-tags=remove_all_sd,enable_kubernetes_sd",
         _ => "-tags=remove_all_sd",
     };
-    ["-mod=readonly", "-trimpath", "-buildvcs=false", tags]
+    ["-mod=readonly", "-buildvcs=false", tags]
 }
 
 /// Returns the version that a module's `go.mod` pins, without the `v`.
@@ -111,7 +116,7 @@ pub fn build(name: &str) -> Result<PathBuf> {
     let packages = module(name).map_or(&["."][..], |module| module.packages);
     let linked = format!("-s -w{}", kubernetes_version(name).unwrap_or_default());
     let flags = flags(name);
-    let recipe = format!("{flags:?} {linked} {packages:?} {}", std::env::consts::ARCH);
+    let recipe = format!("{ENVIRONMENT:?} {flags:?} {linked} {packages:?} {}", std::env::consts::ARCH);
     let mut inputs = Inputs::new(&recipe).files(&modules)?;
     if code != modules {
         inputs = inputs.files(&code)?;
@@ -143,7 +148,7 @@ pub fn source_of(name: &str) -> Result<PathBuf> {
 
 fn go(module: &Path) -> Command {
     let mut go = command("go");
-    go.current_dir(module).env("CGO_ENABLED", "0").env("GOFLAGS", "").env("GOWORK", "off");
+    go.current_dir(module).envs(ENVIRONMENT);
     go
 }
 

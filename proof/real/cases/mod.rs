@@ -82,8 +82,6 @@ pub enum Shared {
 /// The runs in which a case takes part.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum When {
-    /// In every run, on both versions.
-    Always,
     /// In every run on the newest version, in the long run on both.
     Newest,
     /// Only in the long run, on both versions.
@@ -96,7 +94,7 @@ impl When {
     fn minors(self, scope: Scope) -> &'static [Minor] {
         match (scope, self) {
             (Scope::Existing, _) => &[Minor::Newest],
-            (_, When::Always) | (Scope::All, When::Newest | When::Long) => &[Minor::Newest, Minor::Oldest],
+            (Scope::All, When::Newest | When::Long) => &[Minor::Newest, Minor::Oldest],
             (Scope::Core, When::Newest) | (Scope::All, When::LongNewest) => &[Minor::Newest],
             (Scope::Core, When::Long | When::LongNewest) => &[],
         }
