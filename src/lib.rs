@@ -1,8 +1,11 @@
 //! cpgen: one values file becomes complete, checked Kubernetes manifests for Confluent Platform.
 //!
 //! Data passes through these stages, and each takes the type that the previous one returns: `values` (Tree) → `model`
-//! (Values → Platform) → `render` (text) → `manifest` (Manifests) → `check` (Checked) → `emit`.
+//! (Values → Platform) → `render` (text) → `manifest` (Manifests) → `check` (Checked) → `emit`. [`pipeline::build`] is the whole way.
 
+#![forbid(unsafe_code)]
+
+mod change;
 pub mod check;
 pub mod cli;
 pub mod commands;
@@ -13,6 +16,7 @@ pub mod model;
 pub mod monitoring;
 mod moved;
 pub mod overview;
+pub mod pipeline;
 pub mod reach;
 mod renamed;
 pub mod render;

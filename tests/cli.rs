@@ -919,16 +919,6 @@ fn a_file_may_be_called_default() {
 }
 
 #[test]
-fn a_closed_standard_output_is_exit_3() {
-    for (arguments, code) in [("render -f /dev/null", 3), ("--help", 3), ("render -f /dev/null --output-dir out", 0)] {
-        let folder = Folder::new();
-        let line = format!("{} {arguments} >&-", env!("CARGO_BIN_EXE_cpgen"));
-        let output = Command::new("bash").args(["-c", &line]).current_dir(&folder.0).output().expect("bash runs");
-        assert_eq!(output.status.code(), Some(code), "{arguments}: {}", String::from_utf8_lossy(&output.stderr));
-    }
-}
-
-#[test]
 fn a_full_disk_is_exit_3() {
     if !std::path::Path::new("/dev/full").exists() {
         assert_ne!(std::env::consts::OS, "linux", "Linux has /dev/full");

@@ -6,12 +6,13 @@ use std::sync::{Arc, Mutex, PoisonError};
 use kube_verdict::source::{Finding, Findings, Place, Source, excerpt};
 use kube_verdict::verdict::Exceptions;
 
-use super::{Failure, Output, kafka};
+use super::{Failure, Output};
 use crate::cli::Input;
 use crate::model::component::provisioning::Loaded;
-use crate::model::{FORMATS, Platform, Values, apply_shared_defaults, defaults, resolve};
+use crate::model::{Platform, Values, apply_shared_defaults, defaults};
+use crate::pipeline;
 use crate::reach::Reach;
-use crate::values::{Entry, LARGEST_FILE, Map, Node, Sets, Tree, decode, layer, nearest, parse, read, set};
+use crate::values::{Entry, LARGEST_FILE, Map, Node, Sets, Tree, decode, layer, nearest, set};
 
 /// The values file of the current folder.
 pub const USUAL_FILE: &str = "values.yaml";
@@ -66,16 +67,8 @@ pub fn tree(input: &Input, findings: &mut Findings) -> Result<Tree, Failure> {
 
 /// Like [`tree`], for files that were already read.
 fn layered(sources: &[Arc<Source>], input: &Input, findings: &mut Findings) -> Tree {
-    let mut user = match &input.file_name {
-        Some(name) => one("file name", &["name"], name),
-        None => built_in_map(),
-    };
-    for source in sources {
-        match parse(source) {
-            Ok(tree) => user = layer(user, without_extensions(tree), findings),
-            Err(broken) => findings.extend(broken),
-        }
-    }
+    let named = input.file_name.as_ref().map_or_else(built_in_map, |name| one("file name", &["name"], name));
+    let user = pipeline::layers(named, sources, findings);
     let sets = Sets {
         json: input.set_json.clone(),
         plain: input.set.clone(),
@@ -89,14 +82,6 @@ fn layered(sources: &[Arc<Source>], input: &Input, findings: &mut Findings) -> T
     };
     let user = layer(set(user, built_in, &sets, &open, findings), flags(input), findings);
     apply_shared_defaults(built_in.clone(), user, findings)
-}
-
-/// Removes the top-level keys that begin with `x-`. As in Compose files, they hold anchors for other sections.
-fn without_extensions(mut tree: Tree) -> Tree {
-    if let Node::Map(map) = &mut tree.node {
-        map.retain(|key, _| !key.starts_with("x-"));
-    }
-    tree
 }
 
 /// Returns the flags that set a single value, as the highest layer. Each has a source of its own.
@@ -187,22 +172,11 @@ pub fn platform(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<Platform, Failure> {
-    let values = read::<Values>(tree, &FORMATS, findings);
-    let Some(mut values) = values.filter(|_| !findings.has_errors()) else {
-        return Err(std::mem::take(findings).into());
-    };
-    load_files(&mut values, tree, input, findings)?;
-    if findings.has_errors() {
-        return Err(std::mem::take(findings).into());
-    }
-    match resolve(&values, tree, |findings| kafka::accept(findings, exceptions), findings) {
-        Some(platform) => Ok(platform),
-        None => Err(std::mem::take(findings).into()),
-    }
+    pipeline::platform(tree, |values, findings| load_files(values, tree, input, findings), exceptions, findings)
 }
 
 /// Loads the files that the values name: queries and schemas.
-fn load_files(values: &mut Values, tree: &Tree, input: &Input, findings: &mut Findings) -> Result<(), Failure> {
+pub fn load_files(values: &mut Values, tree: &Tree, input: &Input, findings: &mut Findings) -> Result<(), Failure> {
     let mut load = |path: &[&str], name: &Option<String>| match name {
         Some(name) => load(tree, path, name, input, findings),
         None => Ok(None),

@@ -11,7 +11,6 @@ mod fleet;
 mod import;
 mod init;
 mod input;
-mod kafka;
 mod lint;
 mod one_dash;
 mod plan;
@@ -42,10 +41,6 @@ use secrets::without_secrets;
 /// Runs the command line of this process.
 pub fn main() -> ExitCode {
     limit_threads();
-    // This only saves time, so it does not matter if `render` is a file name and not the command.
-    if std::env::args_os().any(|argument| argument == "render") {
-        render::warm();
-    }
     let cli = match arguments::parse(&one_dash::two_dashes(std::env::args_os())) {
         Ok(cli) => cli,
         Err(error) if error.use_stderr() => {

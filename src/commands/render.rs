@@ -5,19 +5,18 @@ use kube_verdict::verdict::Exceptions;
 use rayon::ThreadPoolBuilder;
 
 use super::input::{self, wrong_flag};
-use super::{Failure, Output, exceptions, fleet, kafka};
-use crate::check::{Checked, check};
+use super::{Failure, Output, exceptions, fleet};
+use crate::check::Checked;
 use crate::cli::{Format, Input, Render};
 use crate::emit;
-use crate::manifest::{Manifests, Patch, label, patch, place, sort, stamp};
-use crate::model::resolved::PLATFORM_LABEL;
-use crate::model::{Platform, defaults};
+use crate::model::{Platform, Values, defaults};
+use crate::pipeline;
 use crate::render::{self, Templates};
 use crate::values::{Tree, nearest};
 
-/// Loads the defaults and parses the templates in the background, while the command line and the values are read. The
+/// Loads the defaults and parses the templates in the background, while the values are read. The
 /// current thread joins the thread pool, because handing work over to other threads costs more than it saves.
-pub fn warm() {
+fn warm() {
     if ThreadPoolBuilder::new().use_current_thread().build_global().is_ok() {
         rayon::spawn(|| {
             defaults();
@@ -28,6 +27,7 @@ pub fn warm() {
 
 /// Runs `cpgen render`.
 pub fn run(args: &Render, output: &mut Output) -> Result<(), Failure> {
+    warm();
     let templates = templates(&args.templates, &args.input)?;
     if let Some(folder) = &args.fleet {
         return fleet::run(args, folder, &templates, output);
@@ -61,8 +61,7 @@ pub fn templates(folder: &Option<PathBuf>, input: &Input) -> Result<Templates, F
     }
 }
 
-/// Returns the platform that values describe, and its objects, which Kubernetes and Kafka would accept. All commands that
-/// judge values do it here, so that they find the same mistakes.
+/// Runs the pipeline with the files that the values name.
 pub fn judged(
     tree: &Tree,
     input: &Input,
@@ -70,32 +69,8 @@ pub fn judged(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<(Platform, Checked), Failure> {
-    let platform = input::platform(tree, input, exceptions, findings)?;
-    let checked = manifests(&platform, templates, findings)?;
-    kafka::judge(&checked, exceptions, findings, tree)?;
-    Ok((platform, checked))
-}
-
-/// Renders the templates, applies patches, label, checksums and apply order, and checks the objects.
-pub fn manifests(platform: &Platform, templates: &Templates, findings: &mut Findings) -> Result<Checked, Failure> {
-    let rendered = render::render(platform, templates)?;
-    let mut manifests = Manifests::parse(rendered)?;
-    if let Some(namespace) = &platform.namespace {
-        place(&mut manifests, namespace, platform.kubernetes_minor);
-    }
-    let broken = patch::apply(&mut manifests, &patches(platform));
-    if broken.has_errors() {
-        return Err(broken.into());
-    }
-    label(&mut manifests, PLATFORM_LABEL, &platform.name);
-    stamp(&mut manifests);
-    sort(&mut manifests);
-    let (checked, found) = check(manifests, platform.kubernetes_minor);
-    findings.extend(found);
-    match checked {
-        Some(checked) => Ok(checked),
-        None => Err(std::mem::take(findings).into()),
-    }
+    let load = |values: &mut Values, findings: &mut Findings| input::load_files(values, tree, input, findings);
+    pipeline::build(tree, load, templates, exceptions, findings)
 }
 
 /// Adds the `kustomization.yaml` if the user asked for it.
@@ -105,18 +80,6 @@ pub fn with_kustomization(checked: Checked, args: &Render) -> Result<Checked, Fa
     }
     let kustomization = emit::kustomization(&checked)?;
     Ok(checked.with(kustomization))
-}
-
-fn patches(platform: &Platform) -> Vec<Patch> {
-    let one = |patch: &crate::model::PlacedPatch| Patch {
-        kind: patch.settings.target.kind.clone(),
-        name: patch.settings.target.name.clone(),
-        component: patch.settings.target.component.clone(),
-        merge: patch.settings.merge.clone(),
-        json: patch.settings.json.clone(),
-        place: patch.place.clone(),
-    };
-    platform.patches.iter().map(one).collect()
 }
 
 /// Keeps the objects that `--show-only` names.

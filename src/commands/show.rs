@@ -8,12 +8,13 @@ use serde_json::Value;
 use super::explain::find;
 use super::input::{self, wrong_flag};
 use super::schema::{commented, raw};
-use super::{Failure, Output, commented_defaults, exceptions, json_schema, render::manifests};
+use super::{Failure, Output, commented_defaults, exceptions, json_schema};
 use crate::check::Checked;
 use crate::cli::{DiagramFormat, Input, RequirementFormat, Show};
 use crate::model::resolved::{Audience, Endpoint};
 use crate::model::{FORMATS, Platform, Values};
 use crate::overview::{self, bytes, cores};
+use crate::pipeline::manifests;
 use crate::render::Templates;
 use crate::values::{Entry, Map, Node, Tree, nearest, read, write};
 

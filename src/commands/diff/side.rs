@@ -10,9 +10,9 @@ use serde_json::Value;
 
 use crate::cli::{Diff, Input, Side};
 use crate::commands::input::{platform, tree_of, wrong_flag};
-use crate::commands::render::manifests;
 use crate::commands::{Failure, exceptions, files};
 use crate::manifest::reloads;
+use crate::pipeline::manifests;
 use crate::render::Templates;
 
 /// Reads one side of a comparison.

@@ -9,7 +9,6 @@ use kube_verdict::diff::Id;
 use kube_verdict::source::{Finding, Findings, Source};
 use kube_verdict::verdict::{Comments, Exceptions};
 
-use super::Failure;
 use crate::check::Checked;
 use crate::manifest::Object;
 use crate::model::component::COMPONENTS;
@@ -17,7 +16,7 @@ use crate::values::{Node, Tree};
 
 /// Adds the mistakes that Kafka would stop at or suffer from, each with its place in the values, and removes accepted
 /// findings. Errors end the run.
-pub fn judge(checked: &Checked, exceptions: &Exceptions, findings: &mut Findings, tree: &Tree) -> Result<(), Failure> {
+pub fn judge(checked: &Checked, exceptions: &Exceptions, findings: &mut Findings, tree: &Tree) -> Result<(), Findings> {
     let id = |object: &Object| Id {
         group: object.group().to_owned(),
         kind: object.kind().to_owned(),
@@ -37,7 +36,7 @@ pub fn judge(checked: &Checked, exceptions: &Exceptions, findings: &mut Findings
     if !findings.is_empty() {
         *findings = accepted(std::mem::take(findings), exceptions, |_| true);
     }
-    if findings.has_errors() { Err(std::mem::take(findings).into()) } else { Ok(()) }
+    if findings.has_errors() { Err(std::mem::take(findings)) } else { Ok(()) }
 }
 
 /// Removes the errors in properties that people accept, for example because their own image has other properties.

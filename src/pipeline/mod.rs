@@ -1,0 +1,98 @@
+//! The whole way from values to checked objects. Commands and tests take it, so that they find the same mistakes.
+
+mod kafka;
+
+use std::mem::take;
+use std::sync::Arc;
+
+use kube_verdict::source::{Findings, Source};
+use kube_verdict::verdict::Exceptions;
+
+use crate::check::{Checked, check};
+use crate::manifest::{Manifests, Patch, label, patch, place, sort, stamp};
+use crate::model::resolved::PLATFORM_LABEL;
+use crate::model::{FORMATS, PlacedPatch, Platform, Values, resolve};
+use crate::render::{self, Templates};
+use crate::values::{Node, Tree, layer, parse, read};
+
+/// Lays values files over `base`, one after another. [`crate::model::apply_shared_defaults`] completes the result.
+pub fn layers(mut base: Tree, files: &[Arc<Source>], findings: &mut Findings) -> Tree {
+    for source in files {
+        match parse(source) {
+            Ok(tree) => base = layer(base, without_extensions(tree), findings),
+            Err(broken) => findings.extend(broken),
+        }
+    }
+    base
+}
+
+/// Removes the top-level keys that begin with `x-`. As in Compose files, they hold anchors for other sections.
+fn without_extensions(mut tree: Tree) -> Tree {
+    if let Node::Map(map) = &mut tree.node {
+        map.retain(|key, _| !key.starts_with("x-"));
+    }
+    tree
+}
+
+/// Returns the platform that complete values describe, and its objects, which Kubernetes and Kafka would accept. `load` reads
+/// the files that the values name. Warnings go to `findings`. An error takes all findings with it.
+pub fn build<E: From<Findings>>(
+    tree: &Tree,
+    load: impl FnOnce(&mut Values, &mut Findings) -> Result<(), E>,
+    templates: &Templates,
+    exceptions: &Exceptions,
+    findings: &mut Findings,
+) -> Result<(Platform, Checked), E> {
+    let platform = platform(tree, load, exceptions, findings)?;
+    let checked = manifests(&platform, templates, findings)?;
+    kafka::judge(&checked, exceptions, findings, tree)?;
+    Ok((platform, checked))
+}
+
+/// The first part of [`build`]: reads and resolves the values.
+pub(crate) fn platform<E: From<Findings>>(
+    tree: &Tree,
+    load: impl FnOnce(&mut Values, &mut Findings) -> Result<(), E>,
+    exceptions: &Exceptions,
+    findings: &mut Findings,
+) -> Result<Platform, E> {
+    let values = read::<Values>(tree, &FORMATS, findings);
+    let mut values = values.filter(|_| !findings.has_errors()).ok_or_else(|| take(findings))?;
+    load(&mut values, findings)?;
+    if findings.has_errors() {
+        return Err(take(findings).into());
+    }
+    let platform = resolve(&values, tree, |findings| kafka::accept(findings, exceptions), findings);
+    Ok(platform.ok_or_else(|| take(findings))?)
+}
+
+/// Renders the templates, applies patches, label, checksums and apply order, and checks the objects.
+pub(crate) fn manifests(platform: &Platform, templates: &Templates, findings: &mut Findings) -> Result<Checked, Findings> {
+    let rendered = render::render(platform, templates)?;
+    let mut manifests = Manifests::parse(rendered)?;
+    if let Some(namespace) = &platform.namespace {
+        place(&mut manifests, namespace, platform.kubernetes_minor);
+    }
+    let broken = patch::apply(&mut manifests, &patches(platform));
+    if broken.has_errors() {
+        return Err(broken);
+    }
+    label(&mut manifests, PLATFORM_LABEL, &platform.name);
+    stamp(&mut manifests);
+    sort(&mut manifests);
+    let (checked, found) = check(manifests, platform.kubernetes_minor);
+    findings.extend(found);
+    checked.ok_or_else(|| take(findings))
+}
+
+fn patches(platform: &Platform) -> Vec<Patch> {
+    let one = |patch: &PlacedPatch| Patch {
+        kind: patch.settings.target.kind.clone(),
+        name: patch.settings.target.name.clone(),
+        component: patch.settings.target.component.clone(),
+        merge: patch.settings.merge.clone(),
+        json: patch.settings.json.clone(),
+        place: patch.place.clone(),
+    };
+    platform.patches.iter().map(one).collect()
+}
