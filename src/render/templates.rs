@@ -11,9 +11,23 @@ use crate::reach::Reach;
 
 static FOLDER: Dir = include_dir!("$CARGO_MANIFEST_DIR/templates");
 
+/// The templates of components that only include a part. Users can replace each of them like a file.
+static SHARED: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
+    let mut all = Vec::new();
+    for component in COMPONENTS {
+        for name in component.shared_templates.split_whitespace() {
+            let own = format!("part/{name}.yaml");
+            let general = || format!("part/{}.yaml", name.split_once('-').map_or(name, |(kind, _)| kind));
+            let part = if FOLDER.contains(&own) { own } else { general() };
+            all.push((format!("{}/{name}.yaml", component.name), format!("{{% include \"{part}\" %}}\n")));
+        }
+    }
+    all
+});
+
 /// The built-in text files, by their path below `templates/`.
 static BUILT_IN: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
-    let mut files = BTreeMap::new();
+    let mut files: BTreeMap<&str, &str> = SHARED.iter().map(|(path, text)| (path.as_str(), text.as_str())).collect();
     let mut open = vec![&FOLDER];
     while let Some(folder) = open.pop() {
         files.extend(folder.files().filter_map(|file| Some((file.path().to_str()?, file.contents_utf8()?))));

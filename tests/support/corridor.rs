@@ -14,7 +14,7 @@ pub fn corridor(files: &[(&str, &[u8])]) -> Result<Checked, Findings> {
     let mut findings = Findings::default();
     let user = pipeline::layers(Tree::empty_map(Place::of_default()), &sources, &mut findings);
     let tree = apply_shared_defaults(defaults().clone(), user, &mut findings);
-    let built = pipeline::build(&tree, |_, _| Ok(()), &Templates::default(), &Exceptions::default(), &mut findings);
+    let built = pipeline::build(&tree, |_, _| Ok(()), &Templates::default(), &Exceptions::new("cpgen"), &mut findings);
     built.map(|(_, checked)| checked)
 }
 

@@ -41,6 +41,8 @@ pub const COMPONENT: Component = Component {
     license: License::Enterprise,
     chart_name: "cp-schema-registry",
     chart_ports: &[("rest", "schema-registry")],
+    shared_templates: "configmap configmap-exporter configmap-live deployment ingress networkpolicy \
+                       poddisruptionbudget service service-external serviceaccount",
     resolve,
 };
 

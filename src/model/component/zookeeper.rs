@@ -67,6 +67,8 @@ pub const COMPONENT: Component = Component {
     license: License::Never,
     chart_name: "cp-zookeeper",
     chart_ports: &[("peer", "server"), ("election", "leader-election")],
+    shared_templates: "configmap configmap-exporter configmap-live networkpolicy poddisruptionbudget service \
+                       service-headless serviceaccount statefulset",
     resolve,
 };
 

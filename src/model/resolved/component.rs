@@ -26,6 +26,8 @@ pub struct Component {
     pub chart_name: &'static str,
     /// Names of ports in cpgen and in the Services of cp-helm-charts, if they differ.
     pub chart_ports: &'static [(&'static str, &'static str)],
+    /// Its templates that are those of `templates/part/`, without `.yaml`. `configmap-live` is `part/configmap.yaml`.
+    pub shared_templates: &'static str,
     /// Returns the instances of the component: none if it is disabled, else one, and one more for each entry of
     /// `clusters`.
     pub resolve: fn(&Context, &mut Findings) -> Vec<Instance>,

@@ -35,6 +35,8 @@ pub const COMPONENT: Component = Component {
     license: License::Always,
     chart_name: "cp-control-center",
     chart_ports: &[("http", "cc-http")],
+    shared_templates: "configmap configmap-exporter configmap-live configmap-monitoring deployment ingress \
+                       networkpolicy service service-external service-headless serviceaccount statefulset",
     resolve,
 };
 

@@ -38,6 +38,8 @@ pub const COMPONENT: Component = Component {
     license: License::Enterprise,
     chart_name: "cp-kafka",
     chart_ports: &[("plaintext", "broker"), ("external", "external-broker")],
+    shared_templates: "configmap configmap-exporter configmap-live ingress networkpolicy poddisruptionbudget service \
+                       service-broker service-headless serviceaccount statefulset",
     resolve,
 };
 

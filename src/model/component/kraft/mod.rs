@@ -126,6 +126,8 @@ pub const COMPONENT: Component = Component {
     // cp-helm-charts has no KRaft controllers. Their name follows its pattern.
     chart_name: "cp-kraft",
     chart_ports: &[],
+    shared_templates: "configmap configmap-exporter configmap-live configmap-program job networkpolicy \
+                       poddisruptionbudget service service-headless serviceaccount statefulset",
     resolve,
 };
 

@@ -93,6 +93,8 @@ pub const COMPONENT: Component = Component {
     // cp-helm-charts has no such Job. Its name follows its pattern.
     chart_name: "cp-provisioning",
     chart_ports: &[],
+    shared_templates: "configmap configmap-index configmap-program configmap-state configmap-watcher deployment job \
+                       serviceaccount",
     resolve,
 };
 

@@ -1,1 +1,0 @@
-{% include "part/statefulset.yaml" %}

@@ -1,1 +1,0 @@
-{% include "part/ingress.yaml" %}

@@ -1,1 +1,0 @@
-{% include "part/service-headless.yaml" %}
