@@ -237,9 +237,10 @@ fn no_component_imports_another() {
     assert!(components.contains("derived"));
     components.remove("derived");
     assert_eq!(crossings("model/component", &components), Vec::<String>::new());
-    let derived = sources().into_iter().find(|file| file.path == "model/component/derived.rs").unwrap();
-    let known: Vec<String> = after(&derived.code, "super::").into_iter().filter(|w| components.contains(w)).collect();
-    assert_eq!(known, Vec::<String>::new(), "derived.rs imports components");
+    let derived = sources().into_iter().filter(|file| file.path.starts_with("model/component/derived/"));
+    let used = derived.flat_map(|file| [after(&file.code, "super::super::"), after(&file.code, "crate::model::component::")]);
+    let known: Vec<String> = used.flatten().filter(|word| components.contains(word)).collect();
+    assert_eq!(known, Vec::<String>::new(), "derived imports components");
 }
 
 #[test]

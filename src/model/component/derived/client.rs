@@ -1,0 +1,43 @@
+//! Servers that are clients of Kafka.
+
+use indexmap::IndexMap;
+use kube_verdict::source::Findings;
+use serde_json::Value;
+
+use crate::model::resolved::{Context, Files, Instance, InstancePlan, Kafka, brokers_needed, env};
+
+/// Returns the Kafka cluster that a component needs. Reports an error if there is none.
+pub fn client_kafka<'a>(context: &'a Context, section: &[&str], findings: &mut Findings) -> Option<&'a Kafka> {
+    if context.facts.kafka.is_none() {
+        let sentence = format!("{} needs Kafka, which is disabled", section.join("."));
+        let fix = "set external.kafka.bootstrap to another Kafka cluster, or set `enabled: false` here too";
+        context.error(findings, "missing-kafka", section, sentence, fix);
+    }
+    context.facts.kafka.as_ref()
+}
+
+/// Returns the variable with the number of brokers that a start script waits for: as many as the internal topics need,
+/// by default or by the component's `config`.
+pub fn wait_env(kafka: &Kafka, config: &IndexMap<String, String>) -> Value {
+    let said = brokers_needed(config).map(|(_, brokers)| brokers).max().unwrap_or(0);
+    env("CPGEN_WAIT_BROKERS", kafka.needed(said))
+}
+
+/// Adds the files of every Kafka client: start script, logging, and the list of brokers to wait for.
+pub fn add_client_files(
+    context: &Context,
+    plan: &InstancePlan,
+    instance: &mut Instance,
+    kafka: &Kafka,
+    mut config: Files,
+    mut live: Files,
+    findings: &mut Findings,
+) {
+    config
+        .file("start.sh", &format!("{}/start.sh", plan.component.name))
+        .file("functions.sh", "part/functions.sh")
+        .text(plan.java.log4j_file(), plan.java.log4j(&plan.workload.logging));
+    instance.secrets.extend(kafka.security.secrets(plan.component.client_prefixes));
+    live.addresses("brokers", &kafka.hosts);
+    instance.add_files(context, plan, config, live, findings);
+}

@@ -1,0 +1,122 @@
+//! Jobs, and pods that run a program of `java/`.
+
+use kube_verdict::source::Findings;
+use serde_json::{Map, Value, json};
+
+use crate::model::part::image::Image;
+use crate::model::part::resources::HeapRule;
+use crate::model::part::workload::Workload;
+use crate::model::resolved::{
+    Component, Context, Files, Handler, Instance, InstancePlan, JOB, Java, Kafka, Properties, TemplateObject,
+};
+
+/// How often Kubernetes repeats a run that failed. It waits longer each time, up to six minutes.
+const RETRIES: u32 = 6;
+/// Seconds after which Kubernetes deletes a Job that has ended, with its log.
+const KEPT_SECONDS: u32 = 86400;
+
+/// Returns the fields of all Jobs.
+pub fn job_limits() -> Map<String, Value> {
+    Map::from_iter([
+        ("backoffLimit".into(), RETRIES.into()),
+        ("ttlSecondsAfterFinished".into(), KEPT_SECONDS.into()),
+        ("activeDeadlineSeconds".into(), Value::Null),
+    ])
+}
+
+/// Makes the Job of an instance run again after every change of its content.
+pub fn run_on_change(instance: &mut Instance) {
+    let Some(job) = instance.objects.iter_mut().find(|object| object.template == JOB) else { return };
+    job.fields.extend(job_limits());
+    for (name, value) in [
+        ("cpgen.dev/run", "on-change"),
+        // Argo CD runs it with every sync, and does not miss it when it is gone.
+        ("argocd.argoproj.io/hook", "Sync"),
+        ("argocd.argoproj.io/hook-delete-policy", "BeforeHookCreation"),
+    ] {
+        job.annotations.entry(name.to_string()).or_insert_with(|| value.to_string());
+    }
+}
+
+/// Returns the settings of pods that run the program in `java/`: those of `provisioning`, and the image that the nodes have
+/// already.
+pub fn program_workload(context: &Context) -> Workload {
+    let brokers = &context.values.kafka;
+    let mut workload = context.values.provisioning.workload();
+    if workload.image == Image::default() && brokers.enabled {
+        workload.image = brokers.image.clone();
+    }
+    workload.version = workload.version.or_else(|| brokers.version.clone().filter(|_| brokers.enabled));
+    workload
+}
+
+/// Returns the plan for a pod that runs a program in Kafka's image.
+pub fn program_plan<'a>(
+    context: &Context,
+    component: &'static Component,
+    role: &'static str,
+    workload: &'a Workload,
+) -> InstancePlan<'a> {
+    let version = context.version(&workload.version);
+    InstancePlan {
+        component,
+        section: vec!["provisioning"],
+        role,
+        cluster: None,
+        workload,
+        repository: context.kafka_image(),
+        tag: version.0.clone(),
+        java: Java { prefix: "KAFKA", heap: HeapRule { percent: 70, at_most: 1 << 30 }, log4j2: version.has_log4j2() },
+        ports: Vec::new(),
+        probes: [Handler::None, Handler::None, Handler::None],
+        env: Vec::new(),
+        update_strategy: Value::Null,
+    }
+}
+
+/// Reports an image whose Kafka is older than the program needs for `task`.
+pub fn check_program(context: &Context, workload: &Workload, first: (u32, u32), task: &str, findings: &mut Findings) {
+    let version = context.version(&workload.version);
+    if version.minor() < first {
+        let (major, minor) = first;
+        let sentence =
+            format!("{task} needs Kafka's clients of Confluent Platform {major}.{minor} or later, not {}", version.0);
+        let fix = "set it to `7.9.11`, also for older brokers";
+        context.error(findings, "provisioning-version", &["provisioning", "version"], sentence, fix);
+    }
+}
+
+/// Mounts the ConfigMap `name` with the jar of the instance's component. Its owner also renders it.
+pub fn add_program(instance: &mut Instance, name: String, is_owner: bool) {
+    instance.storage.mount("program", "/etc/cpgen/program", false, json!({ "configMap": { "name": name } }));
+    if is_owner {
+        let mut files = Files::default();
+        files.file("cpgen.jar", &format!("{}/cpgen.jar", instance.component));
+        let object = instance.config_map("configmap-program.yaml", "program", files);
+        instance.objects.push(TemplateObject { name, ..object });
+    }
+}
+
+/// The prefixes of the program's properties: it is nothing but a client.
+pub const CLIENT: &[&str] = &[""];
+
+/// Returns the properties with which the program logs in to Kafka, without those in Secrets.
+pub fn program_login(workload: &Workload, kafka: &Kafka) -> Properties {
+    let mut properties = Properties::default();
+    properties.set("bootstrap.servers", &kafka.bootstrap);
+    kafka.security.properties(CLIENT, &mut properties);
+    properties.overlay(&workload.config);
+    properties
+}
+
+/// Returns the files of the program: start script, logging, and its login to Kafka.
+pub fn program_files(plan: &InstancePlan, kafka: &Kafka, instance: &mut Instance) -> Files {
+    instance.secrets.extend(kafka.security.secrets(CLIENT));
+    let mut config = Files::default();
+    config
+        .properties("client.properties", &program_login(plan.workload, kafka))
+        .file("start.sh", &format!("{}/start.sh", plan.component.name))
+        .file("functions.sh", "part/functions.sh")
+        .text(plan.java.log4j_file(), plan.java.log4j(&plan.workload.logging));
+    config
+}
