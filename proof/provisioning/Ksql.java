@@ -32,7 +32,11 @@ public class Ksql {
     private static final Pattern STATEMENT = Pattern.compile(
             "(CREATE|DROP)( OR REPLACE)? (STREAM|TABLE) (\\w+)( .*? FROM (\\w+).*| ?\\(.*\\) WITH ?\\(.*\\))?;",
             Pattern.CASE_INSENSITIVE);
+    private static final Pattern INSERT =
+            Pattern.compile("INSERT INTO \\w+ (?:WITH \\(QUERY_ID='(\\w+)'\\) )?SELECT .*;");
+    private static final Pattern TERMINATE = Pattern.compile("TERMINATE (\\w+);");
     private static final Set<String> SOURCES = new HashSet<>();
+    private static final Set<String> QUERIES = new HashSet<>();
     private static KafkaProducer<String, String> commands;
     private static boolean isReady = false;
     private static boolean wasLost = false;
@@ -101,6 +105,18 @@ public class Ksql {
                         "Not recognizable as ksql, streams, consumer, or producer property: '" + property.getKey()
                                 + "'");
         }
+        Matcher insert = INSERT.matcher(request.path("ksql").asText());
+        if (insert.matches()) {
+            String query = insert.group(1) == null ? "INSERTQUERY_" + QUERIES.size() : insert.group(1);
+            if (QUERIES.contains(query)) throw new Problem(40001, "Query ID '" + query + "' already exists.");
+            return store(request, "stream/" + query + "/create", () -> QUERIES.add(query));
+        }
+        Matcher terminate = TERMINATE.matcher(request.path("ksql").asText());
+        if (terminate.matches()) {
+            String query = terminate.group(1);
+            if (!QUERIES.contains(query)) throw new Problem(40001, "Unknown queryId: " + query);
+            return store(request, "terminate/" + query + "/execute", () -> QUERIES.remove(query));
+        }
         Matcher statement = STATEMENT.matcher(request.path("ksql").asText());
         boolean isWrong =
                 !statement.matches() || statement.group(1).equalsIgnoreCase("create") == (statement.group(5) == null);
@@ -115,7 +131,14 @@ public class Ksql {
         if (action.equals("create") && statement.group(2) == null && SOURCES.contains(name))
             throw new Problem(
                     40001, "Cannot add " + type + " '" + name + "': A " + type + " with the same name already exists");
-        String id = type + "/`" + name + "`/" + action;
+        return store(request, type + "/`" + name + "`/" + action, () -> {
+            if (action.equals("create")) SOURCES.add(name);
+            else SOURCES.remove(name);
+        });
+    }
+
+    private static Object store(JsonNode request, String id, Runnable effect) throws Problem, IOException {
+        JsonNode properties = request.path("streamsProperties");
         String text = request.path("ksql").asText().toUpperCase().replace(" (", " (\n  ");
         commands.beginTransaction();
         commands.send(new ProducerRecord<>(
@@ -130,8 +153,7 @@ public class Ksql {
             throw new Problem(50000, "Could not write the statement into the command topic.");
         }
         commands.commitTransaction();
-        if (action.equals("create")) SOURCES.add(name);
-        else SOURCES.remove(name);
+        effect.run();
         return List.of(Map.of(
                 "@type",
                 "currentStatus",

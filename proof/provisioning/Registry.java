@@ -191,13 +191,17 @@ public class Registry {
     private static List<String> conflicts(String name, JsonNode request) throws Problem {
         List<String> conflicts = new ArrayList<>();
         TreeMap<Integer, JsonNode> versions = SUBJECTS.get(name);
-        if (versions == null || LEVELS.getOrDefault(name, "BACKWARD").equals("NONE")) return conflicts;
-        List<String> old = parsed(versions.lastEntry().getValue()).findValuesAsText("name");
-        for (JsonNode field : parsed(request).path("fields")) {
-            if (field.has("default") || old.contains(field.get("name").asText())) continue;
-            conflicts.add("{errorType:'READER_FIELD_MISSING_DEFAULT_VALUE', description:'The field '"
-                    + field.get("name").asText()
-                    + "' at path '/fields' in the new schema has no default value and is missing in the old schema'}");
+        String level = LEVELS.getOrDefault(name, "BACKWARD");
+        if (versions == null || level.equals("NONE")) return conflicts;
+        int first = level.endsWith("_TRANSITIVE") ? versions.firstKey() : versions.lastKey();
+        for (JsonNode version : versions.tailMap(first).values()) {
+            List<String> old = parsed(version).findValuesAsText("name");
+            for (JsonNode field : parsed(request).path("fields")) {
+                String added = field.get("name").asText();
+                if (field.has("default") || old.contains(added)) continue;
+                conflicts.add("{errorType:'READER_FIELD_MISSING_DEFAULT_VALUE', description:'The field '" + added
+                        + "' at path '/fields' in the new schema has no default value and is missing in the old schema'}");
+            }
         }
         return conflicts;
     }

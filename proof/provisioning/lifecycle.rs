@@ -121,11 +121,12 @@ fn leftovers_do_nothing(platform: &Platform) {
 
 fn a_statement_runs_once(platform: &Platform) {
     let repeatable = "CREATE OR REPLACE STREAM large AS SELECT * FROM carts;".repeat(20);
+    let repeatable = format!("{repeatable}INSERT INTO large SELECT * FROM carts;TERMINATE CPGEN_22;");
     let values = json!({ "ksql": { "queries": { "inline": format!("{}{repeatable}", super::CARTS) } } });
     let cluster = Manifests::of(platform, &values);
     cluster.cron_job("").ends(1, &["statement 1: would run CREATE STREAM"]);
     let logs = [(); 3].map(|()| cluster.job("").start()).map(|pod| pod.ends(0, &[])).concat();
-    assert_eq!(logs.matches(": ran ").count(), 21, "{logs}");
+    assert_eq!(logs.matches(": ran ").count(), 23, "{logs}");
     let again = json!({ "ksql": { "queries": { "inline": format!("{0}{repeatable}{0}", super::CARTS) } } });
     Manifests::of(platform, &again).job("").ends(1, &["already exists. Write CREATE OR REPLACE"]);
 }

@@ -20,10 +20,15 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSynonym;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -35,15 +40,24 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Topics, ACLs and the record of a cluster, in memory. Any write can be the last one of its process. */
+/** Topics, ACLs, moves and the record of a cluster, in memory. Any write can be the last one of its process. */
 final class FakeKafka {
     /** Ends a process as SIGKILL does: nothing catches it. */
     static final class Killed extends Error {}
 
     private static final Map<String, String> DEFAULTS = Map.of("retention.ms", "604800000", "cleanup.policy", "delete");
 
+    private static final List<Node> NODES = List.of(new Node(1, "", 0), new Node(2, "", 0));
+    /** Every topic has this one partition. */
+    private static final TopicPartitionInfo PARTITION =
+            new TopicPartitionInfo(0, NODES.get(0), NODES.subList(0, 1), NODES.subList(0, 1));
+
     final Map<String, Map<String, String>> topics = new TreeMap<>();
     final Set<AclBinding> acls = new HashSet<>();
+    /** The dynamic properties of each broker. */
+    final Map<String, Map<String, String>> brokers = Map.of("1", new HashMap<>(), "2", new HashMap<>());
+
+    final Set<TopicPartition> moving = new HashSet<>();
     final List<String> deleted = new ArrayList<>();
     final List<String[]> records = new ArrayList<>();
     /** The number of writes before a kill. Negative: no kill. */
@@ -105,7 +119,9 @@ final class FakeKafka {
     Admin admin() {
         return (Admin) java.lang.reflect.Proxy.newProxyInstance(
                 Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (proxy, method, args) -> {
-                    Object answer = answer(method.getName(), args[0]);
+                    if (method.getName().equals("describeCluster"))
+                        return make(DescribeClusterResult.class, KafkaFuture.completedFuture(NODES), null, null, null);
+                    Object answer = answer(method.getName(), args == null ? null : args[0]);
                     boolean hasIds = Set.of("deleteTopics", "describeTopics").contains(method.getName());
                     return hasIds ? make(method.getReturnType(), null, answer) : make(method.getReturnType(), answer);
                 });
@@ -135,13 +151,18 @@ final class FakeKafka {
             case "describeTopics" ->
                 each(
                         (Collection<String>) request,
-                        name -> KafkaFuture.completedFuture(new TopicDescription(name, false, List.of())));
+                        name -> KafkaFuture.completedFuture(new TopicDescription(name, false, List.of(PARTITION))));
             case "describeConfigs" ->
-                each((Collection<ConfigResource>) request, topic -> KafkaFuture.completedFuture(config(topic.name())));
+                each((Collection<ConfigResource>) request, topic -> KafkaFuture.completedFuture(config(topic)));
             case "incrementalAlterConfigs" -> {
                 var changes = (Map<ConfigResource, Collection<AlterConfigOp>>) request;
-                yield each(changes.keySet(), topic -> write(() -> alter(topics.get(topic.name()), changes.get(topic))));
+                yield each(changes.keySet(), topic -> write(() -> alter(properties(topic), changes.get(topic))));
             }
+            case "listPartitionReassignments" ->
+                KafkaFuture.completedFuture(
+                        each(moving, partition -> new PartitionReassignment(List.of(), List.of(), List.of())));
+            case "alterPartitionReassignments" ->
+                each(((Map<TopicPartition, ?>) request).keySet(), partition -> write(() -> moving.add(partition)));
             case "describeAcls" -> {
                 AclBindingFilter filter = (AclBindingFilter) request;
                 boolean isHidden = hidesPrincipals && filter.entryFilter().principal() == null;
@@ -166,14 +187,19 @@ final class FakeKafka {
                             one.opType() == OpType.SET ? one.configEntry().value() : null);
     }
 
-    private Config config(String topic) {
+    private Map<String, String> properties(ConfigResource resource) {
+        return (resource.type() == ConfigResource.Type.TOPIC ? topics : brokers).get(resource.name());
+    }
+
+    private Config config(ConfigResource resource) {
+        boolean isTopic = resource.type() == ConfigResource.Type.TOPIC;
         List<ConfigEntry> entries = new ArrayList<>();
-        topics.get(topic).forEach((name, value) -> {
+        properties(resource).forEach((name, value) -> {
             ConfigSynonym usual = make(ConfigSynonym.class, name, DEFAULTS.get(name), ConfigSource.DEFAULT_CONFIG);
             entries.add(new ConfigEntry(
                     name,
                     value,
-                    ConfigSource.DYNAMIC_TOPIC_CONFIG,
+                    isTopic ? ConfigSource.DYNAMIC_TOPIC_CONFIG : ConfigSource.DYNAMIC_BROKER_CONFIG,
                     false,
                     false,
                     List.of(usual),

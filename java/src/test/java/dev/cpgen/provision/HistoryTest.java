@@ -20,10 +20,10 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.junit.jupiter.api.Test;
 
-/** Random histories of applies, reverts, renames, foreign topics, kills and overlapping runs. */
+/** Random histories of applies, reverts, renames, merges, splits, sweeps, foreign topics, kills and overlapping runs. */
 final class HistoryTest {
-    private static final List<String> TOPICS = List.of("audit", "orders", "shop.a", "shop.b", "shop.c");
-    private static final List<String> USERS = List.of("User:ops", "User:shop.app");
+    private static final List<String> TOPICS = List.of("audit", "orders", "shop.a", "shop.b", "pay.a");
+    private static final List<String> USERS = List.of("User:ops", "User:shop.app", "User:CN=pay.app");
     private static final List<Map<String, String>> CONFIGS = Arrays.asList(
             null,
             Map.of(),
@@ -60,6 +60,9 @@ final class HistoryTest {
 
         private final Set<String> jobs = new HashSet<>();
         private final Set<String> foreign = new HashSet<>();
+        /** True once a team has run with a connector that writes `shop.db.*`. */
+        private boolean hasWriter;
+
         private long time;
         /** The latest values with which a round has ended. */
         private int reached;
@@ -71,10 +74,13 @@ final class HistoryTest {
         void run() throws Exception {
             kafka.acls.add(DENY);
             Values first = new Values()
+                    .owner("pay.", "till")
+                    .user("User:CN=pay.app", "x")
                     .topic("shop.a", Map.of())
                     .topic("audit", Map.of())
                     .user("User:shop.app", "x");
             first.repair = random.nextBoolean();
+            first.deleteUnlisted = random.nextBoolean();
             apply(first);
             for (int steps = 0; steps < 30; steps++) step();
             // The last watcher ends its work. All older pods come after it.
@@ -88,14 +94,16 @@ final class HistoryTest {
         }
 
         private void step() throws Exception {
-            int choice = random.nextInt(20);
+            int choice = random.nextInt(22);
             if (choice < 4) apply(last().topic(any(TOPICS), any(CONFIGS)));
             else if (choice < 5) apply(last().user(any(USERS), any(List.of("x", "y", "z"))));
-            else if (choice < 6) apply(last().without(any(List.of("shop.a", "shop.b", "User:shop.app"))));
+            else if (choice < 6)
+                apply(last().without(any(List.of("shop.a", "pay.a", "User:shop.app", "User:CN=pay.app"))));
             else if (choice < 8) revert();
-            else if (choice < 9) rename();
-            else if (choice < 10) createForeign();
-            else if (!pods.isEmpty()) round(choice < 13);
+            else if (choice < 10) movePrefix();
+            else if (choice < 11) createForeign();
+            else if (choice < 12) apply(last().written.isEmpty() ? last().writing("shop.db*") : last().writing());
+            else if (!pods.isEmpty()) round(choice < 15);
             if (random.nextInt(3) == 0) kafka.compact();
         }
 
@@ -104,26 +112,25 @@ final class HistoryTest {
             // The platform lets go of a topic that it does not list. Listing it again is an adoption, which may be
             // refused.
             last().topics.forEach((name, topic) -> {
-                if (!name.startsWith("shop.")) earlier.topics.putIfAbsent(name, topic);
+                if (earlier.team(name).isEmpty()) earlier.topics.putIfAbsent(name, topic);
             });
             apply(earlier);
         }
 
-        private void rename() {
-            Values renamed = last().copy();
-            renamed.team = any(List.of("shop", "store", "till"));
-            apply(renamed);
+        /** That renames, merges or splits teams. */
+        private void movePrefix() {
+            apply(last().owner(any(List.of("shop.", "pay.")), any(List.of("shop", "store", "till"))));
         }
 
         private void createForeign() {
-            String name = any(List.of("shop.dlq", "shop.app-changelog", "other"));
+            String name = any(List.of("shop.dlq", "shop.app-changelog", hasWriter ? "shop.db.a" : "other"));
             if (foreign.add(name)) kafka.create(name, Map.of("retention.ms", "-1"));
         }
 
         /** Kubernetes starts a Job only if it has none with that name, and a new watcher always. */
         private void apply(Values values) {
             history.add(values);
-            trace.add("apply " + (history.size() - 1) + " " + values.team + Json.text(values.topics)
+            trace.add("apply " + (history.size() - 1) + " " + values.owners + values.written + Json.text(values.topics)
                     + values.users.keySet());
             for (Snapshot snapshot : values.mounted(++time)) {
                 Mode mode = jobs.add(snapshot.state.state) ? Mode.APPLY : Mode.WATCH;
@@ -140,6 +147,7 @@ final class HistoryTest {
             try {
                 if (pod.round()) pods.remove(pod);
                 reached = Math.max(reached, number);
+                hasWriter |= !pod.isOutdated && pod.snapshot.state.settings.keeps("topics", "shop.db.a");
             } catch (FakeKafka.Killed killed) {
                 kills++;
                 pod.lines.add("killed");
@@ -148,8 +156,10 @@ final class HistoryTest {
             kafka.writesLeft = -1;
             trace.add("round " + number + " " + pod.snapshot.state.settings.team + pod.lines);
             for (String name : kafka.deleted.subList(deleted, kafka.deleted.size())) {
-                Predicate<Values> deletes = values ->
-                        values.topics.containsKey(name) ? values.topics.get(name).absent : name.startsWith("shop.");
+                if (name.equals("shop.dlq") && last().deleteUnlisted && foreign.remove(name)) continue;
+                Predicate<Values> deletes = values -> values.topics.containsKey(name)
+                        ? values.topics.get(name).absent
+                        : !values.team(name).isEmpty();
                 assertTrue(
                         history.stream().anyMatch(values -> values.topics.containsKey(name)),
                         name + " was never named");

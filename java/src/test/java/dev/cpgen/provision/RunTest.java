@@ -2,6 +2,7 @@ package dev.cpgen.provision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.cpgen.provision.journal.Log;
@@ -101,11 +102,110 @@ final class RunTest {
         for (String name : List.of("shop.old", "shop.app-changelog", "other")) kafka.create(name, Map.of());
         none.deleteUnlisted = true;
         apply(none);
+        apply(none);
+        assertEquals(List.of(), kafka.deleted);
+        Values changed = none.topic("shop.a", Map.of());
+        apply(changed);
+        kafka.create("shop.later", Map.of());
+        apply(changed);
+        assertEquals(List.of("shop.old"), kafka.deleted);
+    }
+
+    @Test
+    void repairSweepsAfterTheFirstRun() throws Exception {
+        kafka.create("shop.old", Map.of());
+        none.deleteUnlisted = true;
+        none.repair = true;
+        apply(none);
         assertEquals(List.of(), kafka.deleted);
         apply(none);
-        kafka.create("shop.later", Map.of());
-        apply(none);
         assertEquals(List.of("shop.old"), kafka.deleted);
+    }
+
+    @Test
+    void theTopicsOfARemovedConnectorAreNeverSwept() throws Exception {
+        apply(none.writing("shop.db*"));
+        for (String name : List.of("shop.db.orders", "shop.old")) kafka.create(name, Map.of());
+        Values later = none.owner("shop.", "store");
+        later.deleteUnlisted = true;
+        apply(later);
+        apply(later.topic("shop.a", Map.of()));
+        says("topic shop.db.orders: not listed, and stays: an earlier connector");
+        assertEquals(List.of("shop.old"), kafka.deleted);
+        apply(later.topic("shop.db.orders", null));
+        assertEquals(Map.of(), kafka.topics);
+    }
+
+    @Test
+    void afterAWriterWithUnknownTopicsOnlyNewNamesAreSwept() throws Exception {
+        none.deleteUnlisted = true;
+        apply(none.writing("*"));
+        kafka.create("shop.routed", Map.of());
+        apply(none);
+        kafka.create("shop.later", Map.of());
+        apply(none.topic("shop.a", Map.of()));
+        assertEquals(List.of("shop.later"), kafka.deleted);
+    }
+
+    @Test
+    void entriesFollowTheirPrefixThroughMergesAndSplits() throws Exception {
+        Values merged = none.owner("pay.", "shop");
+        Values split = none.owner("pay.", "pay");
+        for (List<Values> step : List.of(List.of(split, merged), List.of(merged, split))) {
+            apply(step.get(0)
+                    .topic("pay.a", Map.of())
+                    .user("User:CN=pay.old", "a")
+                    .user("User:pay.app", "a"));
+            apply(step.get(1).user("User:pay.app"));
+            assertEquals(Set.of(), kafka.acls);
+            assertEquals(Map.of(), kafka.topics);
+        }
+    }
+
+    @Test
+    void aTeamDeletesNothingThatItGetsFromThePlatformOrFromNobody() throws Exception {
+        Values retired = none.owner("shop.", null);
+        apply(retired.topic("shop.a", Map.of()));
+        apply(none.topic("shop.b", Map.of()));
+        // The run that records the team's removal dies before it has released the entries.
+        kafka.writesLeft = 4;
+        assertThrows(FakeKafka.Killed.class, () -> apply(retired));
+        assertEquals("index/", kafka.records.get(kafka.records.size() - 1)[0]);
+        apply(none);
+        assertEquals(List.of(), kafka.deleted);
+    }
+
+    @Test
+    void aPodWithoutAnIndexKeepsTheEntriesOfItsTeam() throws Exception {
+        apply(none.topic("shop.a", Map.of()));
+        Snapshot old = new Snapshot(none.mounted(++time).get(1).state, null, time, true);
+        assertTrue(new Pod(kafka, kafka.log(), old, Mode.APPLY).finish());
+        assertEquals(List.of("shop.a"), kafka.deleted);
+    }
+
+    @Test
+    void aTeamRemovesOnlyTheDeniesThatItHasCreated() throws Exception {
+        AclBinding ofAdmin = FakeKafka.acl("User:shop.app", "payroll", AclPermissionType.DENY);
+        kafka.acls.add(ofAdmin);
+        apply(none.denied("User:shop.app", "payroll"));
+        apply(none.denied("User:shop.app", "audit"));
+        assertEquals(2, kafka.acls.size());
+        apply(none);
+        assertEquals(Set.of(ofAdmin), kafka.acls);
+    }
+
+    @Test
+    void aclsAreRememberedWhileATeamLeavesItsUsersAlone() throws Exception {
+        Values withoutKey = none.copy();
+        withoutKey.hasUsers = false;
+        for (Values pause : List.of(withoutKey, none.owner("shop.", null))) {
+            apply(none.user("User:shop.app", "shop.a"));
+            apply(pause);
+            apply(none);
+            assertEquals(1, kafka.acls.size());
+            apply(none.user("User:shop.app"));
+            assertEquals(Set.of(), kafka.acls);
+        }
     }
 
     @Test

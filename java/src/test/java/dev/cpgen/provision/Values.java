@@ -10,11 +10,20 @@ import dev.cpgen.provision.state.User;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** The values of a platform with one team, which owns `shop.`. */
+/** The values of a platform with teams. At first there is one, which owns `shop.`. */
 final class Values {
-    String team = "shop";
+    /** The team of each prefix. */
+    final Map<String, String> owners = new TreeMap<>(Map.of("shop.", "shop"));
+    /** The patterns of the topics that connectors write. */
+    List<String> written = List.of();
+    /** False if teams lack the key `users`. */
+    boolean hasUsers = true;
+
     boolean repair;
     boolean deleteUnlisted;
     final Map<String, Topic> topics = new TreeMap<>();
@@ -22,7 +31,10 @@ final class Values {
 
     Values copy() {
         Values copy = new Values();
-        copy.team = team;
+        copy.owners.clear();
+        copy.owners.putAll(owners);
+        copy.written = written;
+        copy.hasUsers = hasUsers;
         copy.repair = repair;
         copy.deleteUnlisted = deleteUnlisted;
         copy.topics.putAll(topics);
@@ -65,6 +77,35 @@ final class Values {
         return more;
     }
 
+    /** Returns other values with a user that may not read a topic. */
+    Values denied(String principal, String topic) {
+        Values more = user(principal, topic);
+        more.users.get(principal).acls.get(0).permission = "deny";
+        return more;
+    }
+
+    /** Returns other values in which a prefix belongs to a team. Null: to none. */
+    Values owner(String prefix, String team) {
+        Values other = copy();
+        other.owners.compute(prefix, (same, old) -> team);
+        return other;
+    }
+
+    Values writing(String... patterns) {
+        Values other = copy();
+        other.written = List.of(patterns);
+        return other;
+    }
+
+    /** Returns the team of a topic or user. That of the platform is empty. */
+    String team(String name) {
+        return owners.keySet().stream()
+                .filter(name::contains)
+                .map(owners::get)
+                .findAny()
+                .orElse("");
+    }
+
     Values without(String name) {
         Values less = copy();
         less.topics.remove(name);
@@ -72,11 +113,13 @@ final class Values {
         return less;
     }
 
-    /** Returns what the pods of the platform and of the team mount at a time. */
+    /** Returns what the pods of the platform and of the teams mount at a time. */
     List<Snapshot> mounted(long time) {
         Index index = new Index();
         List<Snapshot> all = new ArrayList<>();
-        for (boolean isTeam : List.of(false, true)) {
+        Set<String> teams = new TreeSet<>(owners.values());
+        teams.add("");
+        for (String team : teams) {
             State state = new State();
             state.part = 0;
             Settings settings = state.settings;
@@ -84,19 +127,31 @@ final class Values {
             settings.managedLogins = true;
             settings.repair = repair;
             Index.Scope scope = new Index.Scope();
-            if (isTeam) {
-                scope.owns = List.of("shop.");
+            if (!team.isEmpty()) {
+                scope.owns = owners.keySet().stream()
+                        .filter(prefix -> team(prefix).equals(team))
+                        .toList();
                 settings.team = team;
-                settings.owns = Map.of("topics", scope.owns, "users", List.of("User:shop."));
-                settings.keep = Map.of("topics", List.of("*-changelog"));
+                settings.owns = new TreeMap<>(Map.of("topics", scope.owns));
+                if (hasUsers)
+                    settings.owns.put(
+                            "users",
+                            scope.owns.stream()
+                                    .flatMap(prefix -> Stream.of("User:" + prefix, "User:CN=" + prefix))
+                                    .toList());
+                settings.keep = Map.of(
+                        "topics",
+                        Stream.concat(Stream.of("*-changelog"), written.stream())
+                                .toList());
                 settings.deleteUnlisted = deleteUnlisted;
             }
             state.topics.putAll(topics);
-            state.topics.keySet().removeIf(name -> name.contains("shop.") != isTeam);
+            state.topics.keySet().removeIf(name -> !team(name).equals(team));
             state.users.putAll(users);
             state.users
                     .keySet()
-                    .removeIf(name -> users.get(name).principalFrom == null && name.contains("shop.") != isTeam);
+                    .removeIf(name ->
+                            users.get(name).principalFrom == null && !team(name).equals(team));
             state.state = Json.checksum(state);
             scope.state = state.state;
             index.scopes.put(settings.team, scope);

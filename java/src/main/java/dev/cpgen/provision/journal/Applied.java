@@ -7,7 +7,7 @@ import java.util.TreeSet;
 
 /** What the record knows of one entry. */
 public final class Applied {
-    /** The id of the scope that listed it last. Null for what all scopes share. */
+    /** The id of its scope. Null for what all scopes share. */
     public String scope;
     /** The checksum of what was applied. Null while a change is unfinished. */
     public String checksum;
@@ -29,6 +29,14 @@ public final class Applied {
         copy.managed.addAll(managed);
         copy.seenAt = seenAt;
         return copy;
+    }
+
+    /** Lets go of something that stays. Of a user, `keepsManaged` leaves the ACLs that a team may still revoke. */
+    public void release(boolean keepsManaged) {
+        checksum = null;
+        owned = false;
+        id = null;
+        if (!keepsManaged) managed.clear();
     }
 
     public boolean isEmpty() {

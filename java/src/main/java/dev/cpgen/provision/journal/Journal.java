@@ -10,12 +10,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The record of what was applied, and the lock that every change needs. `java/README.md` has its format. */
 public final class Journal {
+    /** The section whose names are teams. */
+    public static final String SWEEPS = "sweeps";
+
     static final String LOCK = "lock";
     private static final String INDEX = "index";
     private static final int FORMAT = 1;
@@ -24,6 +25,8 @@ public final class Journal {
     private final Lock lock = new Lock();
     private final Map<String, Map<String, Applied>> sections = new TreeMap<>();
     private Index index = new Index();
+    /** The time of the index that all entries are known to follow. */
+    private long handedOver;
 
     public Journal(Log log) {
         this.log = log;
@@ -87,19 +90,38 @@ public final class Journal {
 
     /** Records the snapshot's values if they are the latest. Returns true if its state is the one to apply. */
     public synchronized boolean admit(Snapshot snapshot) {
+        // The writer of the recorded index may have been killed.
+        handOver();
         Index latest = snapshot.latest(index);
         if (latest.seenAt != index.seenAt) {
-            Map<String, Object> records = new LinkedHashMap<>();
-            records.put(INDEX + "/", latest);
-            Set<String> ids =
-                    latest.scopes.values().stream().map(scope -> scope.id).collect(Collectors.toSet());
-            sections.forEach((section, entries) -> entries.forEach((name, entry) -> {
-                if (entry.scope != null && !ids.contains(entry.scope)) records.put(section + "/" + name, null);
-            }));
             fence();
-            append(records);
+            append(Map.of(INDEX + "/", latest));
+            handOver();
         }
         return index.has(snapshot.state);
+    }
+
+    /** Gives each entry of a team to the team that owns its name now, and releases those that nobody has any more. */
+    private void handOver() {
+        if (handedOver == index.seenAt) return;
+        new TreeMap<>(sections).forEach((section, entries) -> {
+            Map<String, Applied> changed = new HashMap<>();
+            entries.forEach((name, entry) -> {
+                if (entry.scope == null) return;
+                boolean isUser = section.equals("users");
+                boolean followsName = Index.isTeam(entry.scope) && !section.equals(SWEEPS);
+                String heir = followsName
+                        ? index.owner(isUser ? Index.plain(name) : name, entry.scope)
+                        : index.hasId(entry.scope) ? entry.scope : null;
+                if (entry.scope.equals(heir)) return;
+                Applied next = entry.copy();
+                if (heir == null) next.release(followsName && isUser);
+                else next.scope = heir;
+                changed.put(name, next.isEmpty() ? null : next);
+            });
+            write(section, changed);
+        });
+        handedOver = index.seenAt;
     }
 
     /** Returns the id under which the entries of a team are recorded. */

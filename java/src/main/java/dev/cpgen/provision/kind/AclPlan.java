@@ -19,20 +19,17 @@ final class AclPlan {
     final Set<String> managed = new TreeSet<>();
 
     /**
-     * Plans for one user. The platform removes all that it does not list. A team removes what it has listed before, and with
-     * a deleted user all that allows something.
+     * Plans for one user. The platform removes all that it does not list. A team removes the allows that it has listed
+     * before and the denies that it has created, and with a deleted user all that allows something.
      *
      * @param ofTeam the record of a team's user, or null for the platform
      */
     AclPlan(Set<AclBinding> wanted, Set<AclBinding> existing, Applied ofTeam, boolean isDeleted) {
-        // An entry gets its id with its first success.
-        boolean isAdopted = ofTeam != null && ofTeam.id == null;
         for (AclBinding acl : wanted) {
             if (!existing.contains(acl)) add.add(acl);
             if (ofTeam == null) continue;
-            // A team cannot take over the deny of somebody else by listing it, except when it adopts the user.
-            if (allows(acl) || add.contains(acl) || isAdopted || ofTeam.managed.contains(key(acl)))
-                managed.add(key(acl));
+            // A team cannot take over the deny of somebody else by listing it.
+            if (allows(acl) || add.contains(acl) || ofTeam.managed.contains(key(acl))) managed.add(key(acl));
         }
         for (AclBinding acl : existing) {
             if (wanted.contains(acl)) continue;

@@ -24,6 +24,6 @@ public final class Kinds {
         run.add(
                 "statement",
                 state.statements,
-                (writer, report, ledger) -> new Statements(client, state, writer, report, ledger.isDurable()));
+                (writer, report, ledger) -> new Statements(() -> Statements.consumer(client), state, writer, report));
     }
 }

@@ -130,7 +130,7 @@ final class Server {
                 || answer.status == 429
                 || answer.status == 500
                         && (answer.code() > 50000
-                                || answer.message().matches("(?s).*(timed out|forward|Could not write).*"));
+                                || answer.message().matches("(?s).*(timed out|forward|Could not write|newer producer).*"));
         if (mayPass) throw new IOException(url + ": " + answer.message());
         return answer;
     }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -43,20 +44,25 @@ final class Statements implements Kind {
 
     private final Map<String, Statement> wanted;
     private final Map<String, Server> servers;
-    private final Properties client = new Properties();
+    private final Supplier<Consumer<byte[], byte[]>> consumers;
     private final Writer writer;
     private final Report report;
-    private final boolean hasLock;
 
-    Statements(Properties client, State state, Writer writer, Report report, boolean hasLock) {
+    Statements(Supplier<Consumer<byte[], byte[]>> consumers, State state, Writer writer, Report report) {
+        this.consumers = consumers;
         wanted = state.statements;
         servers = Server.all(state.ksql);
         this.writer = writer;
         this.report = report;
-        this.hasLock = hasLock;
-        this.client.putAll(client);
-        this.client.put("isolation.level", "read_committed");
-        this.client.put("allow.auto.create.topics", "false");
+    }
+
+    /** Returns a consumer that can read a command topic. */
+    static Consumer<byte[], byte[]> consumer(Properties client) {
+        Properties own = new Properties();
+        own.putAll(client);
+        own.put("isolation.level", "read_committed");
+        own.put("allow.auto.create.topics", "false");
+        return new KafkaConsumer<>(own, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
     /** Statements are never deleted. */
@@ -113,8 +119,7 @@ final class Statements implements Kind {
                 .path("ksqlServiceId")
                 .asText();
         Set<TopicPartition> topic = Set.of(new TopicPartition("_confluent-ksql-" + service + "_command_topic", 0));
-        ByteArrayDeserializer bytes = new ByteArrayDeserializer();
-        Consumer<byte[], byte[]> log = new KafkaConsumer<>(client, bytes, bytes);
+        Consumer<byte[], byte[]> log = consumers.get();
         log.assign(topic);
         log.seekToBeginning(topic);
         return log;
@@ -153,24 +158,27 @@ final class Statements implements Kind {
                     "it has changed after it ran. Restore its text from Git, and add a statement at the end that changes the result");
         Map<String, String> properties = new HashMap<>(statement.properties);
         properties.put(MARK, mark);
-        Object request =
-                Map.of("ksql", hasLock ? statement.statement : withQueryId(statement), "streamsProperties", properties);
+        Object request = Map.of("ksql", withQueryId(statement), "streamsProperties", properties);
         String shown = shown(statement);
         writer.change(name, new Change<>(Outcome.CREATED, "ran " + shown, "run " + shown, () -> {
             Answer answer = server.send("POST", "/ksql", request);
             if (!answer.isGood()) {
                 read(log, commands);
                 if (commands.containsKey(statement.number))
-                    throw new IOException("another run has sent it at the same time");
+                    throw new IOException(
+                            "another run has sent it at the same time. ksqlDB deletes the topic of a request that fails: create it if it is missing");
             }
             check(answer);
         }));
     }
 
-    /** Names the query of an INSERT INTO, so that ksqlDB refuses a second one. Other statements have names already. */
+    /**
+     * Names the query of an INSERT INTO, so that ksqlDB refuses a second one: a request can outlive the lock of its run.
+     * Other statements have names already, and so has one with WITH, whose only property is QUERY_ID.
+     */
     static String withQueryId(Statement statement) {
         return statement.statement.replaceFirst(
-                "(?i)^(INSERT\\s+INTO\\s*(?:`[^`]+`|\"[^\"]+\"|[\\w@]+\\b))\\s*(?=SELECT\\b)",
+                "(?i)^(INSERT\\s+INTO\\s*(?:(?:`[^`]*`)+|(?:\"[^\"]*\")+|[\\w@]+\\b))\\s*(?=SELECT\\b)",
                 "$1 WITH (QUERY_ID='CPGEN_" + statement.number + "') ");
     }
 

@@ -61,8 +61,9 @@ public final class Run {
     public boolean round(Snapshot snapshot, boolean isLate) throws Exception {
         guard.run();
         if (mode != Mode.REPORT && !journal.admit(snapshot)) throw new Aborted(OUTDATED);
-        Ledger sweeps = ledger("sweeps");
+        Ledger sweeps = ledger(Journal.SWEEPS);
         boolean isSweep = isSweep(sweeps.get(state.settings.team));
+        for (Section section : sections) section.kept.remember();
         boolean isCounted = true;
         for (Section section : sections) isCounted &= section.plan(isSweep);
         limitDeletions();
@@ -70,10 +71,13 @@ public final class Run {
         for (Section section : sections) section.apply();
         if (any(Report::isWorking) || (any(Report::isAnyWaiting) && !isLate)) return false;
         for (Section section : sections) section.report.giveUp();
+        if (mode != Mode.REPORT && isSuccess()) for (Section section : sections) section.narrowKept();
         if (mode == Mode.APPLY && state.settings.isTeam()) {
             sweeps.update(Set.of(state.settings.team), (team, entry) -> {
+                // The first values count as swept, so that a retry or a repeat of their Job only reports too.
+                boolean isDone = !entry.owned || (isSweep && isSuccess());
+                if (!state.state.equals(entry.checksum)) entry.checksum = isDone ? state.state : null;
                 entry.owned = true;
-                if (!state.state.equals(entry.checksum)) entry.checksum = isSweep && isSuccess() ? state.state : null;
             });
         }
         return true;

@@ -22,6 +22,7 @@ final class Section {
     private static final String UNKNOWN = "*";
 
     final Report report;
+    final Kept kept;
     private final Settings settings;
     private final Map<String, ? extends Spec> listed;
     private final Kind kind;
@@ -46,6 +47,7 @@ final class Section {
         this.ledger = ledger;
         this.report = report;
         this.mode = mode;
+        kept = new Kept(settings, report.section(), ledger);
     }
 
     boolean isUsed() {
@@ -64,7 +66,8 @@ final class Section {
         forget = new HashSet<>(dropped.keySet());
         Set<String> absent = new TreeSet<>(open);
         absent.removeIf(name -> !listed.get(name).absent || !applying.containsKey(name));
-        boolean mayDelete = !absent.isEmpty() || (isOwned && (isSweep || !dropped.isEmpty()));
+        boolean mayDelete = !absent.isEmpty()
+                || (isOwned && (isSweep || dropped.values().stream().anyMatch(entry -> entry.owned)));
         boolean isIdle = open.isEmpty() && (mode == Mode.WATCH || finished.contains(UNKNOWN));
         if (!mayDelete && (!isOwned || isIdle)) return true;
         Set<String> existing;
@@ -80,12 +83,13 @@ final class Section {
         finished.add(UNKNOWN);
         Map<String, String> unlisted = new HashMap<>();
         for (String name : existing) if (!listed.containsKey(name)) unlisted.put(name, kind.id(name));
-        Selection selection =
-                new Selection(settings, section, ledger.isDurable() ? dropped : Map.of(), unlisted, isSweep);
+        Selection selection = new Selection(
+                settings, section, ledger.isDurable() ? dropped : Map.of(), unlisted, isSweep, kept.names());
         selection.keep.forEach(
                 (name, why) -> report.note(name, "not listed, and stays: " + why + ". `state: absent` deletes it."));
         forget.removeAll(selection.delete);
         for (String name : open) if (!existing.contains(name)) missing.add(name);
+        for (String name : forget) if (!existing.contains(name)) missing.add(name);
         for (String name : absent) if (existing.contains(name)) deletions.add(name);
         for (String name : selection.delete) if (!finished.contains(name)) deletions.add(name);
         open.addAll(deletions);
@@ -118,7 +122,7 @@ final class Section {
     }
 
     void apply() throws Exception {
-        ledger.forget(forget);
+        ledger.update(forget, (name, entry) -> entry.release(kind.revokes() && !missing.contains(name)));
         if (open.isEmpty()) return;
         Set<String> changing = new HashSet<>(open);
         changing.removeIf(name -> listed.containsKey(name) && !applying.containsKey(name));
@@ -138,6 +142,15 @@ final class Section {
         ended.removeIf(report::isWaiting);
         record(ended);
         finished.addAll(ended);
+    }
+
+    /** Follows a run without failures, which has deleted the connectors that go. */
+    void narrowKept() throws Exception {
+        try {
+            kept.narrow(kind);
+        } catch (ExecutionException | KafkaException | IOException | Refusal error) {
+            // All names stay kept until the next run.
+        }
     }
 
     private void record(Set<String> ended) {

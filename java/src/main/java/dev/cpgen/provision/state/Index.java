@@ -1,6 +1,5 @@
 package dev.cpgen.provision.state;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +19,7 @@ public final class Index {
         public String state;
 
         public List<String> owns = List.of();
-        /** Only in the record. It survives a rename, and a team that returns after its removal gets a new one. */
+        /** Only in the record. A scope that returns after its removal gets a new one. */
         public String id;
     }
 
@@ -29,25 +28,37 @@ public final class Index {
         return scope != null && scope.state.equals(state.state);
     }
 
+    public boolean hasId(String id) {
+        return scopes.values().stream().anyMatch(scope -> scope.id.equals(id));
+    }
+
+    /** False for an id of the platform's own scope, whose name is empty. */
+    public static boolean isTeam(String id) {
+        return !id.startsWith("@");
+    }
+
+    /** Returns the id of the team that owns a name, or null. Pods without an index can add a second one: `last` wins then. */
+    public String owner(String name, String last) {
+        String owner = null;
+        for (Scope scope : scopes.values())
+            for (String prefix : scope.owns) if (name.startsWith(prefix) && !last.equals(owner)) owner = scope.id;
+        return owner;
+    }
+
+    /** Returns the part of a principal with which the prefixes of teams are compared. */
+    public static String plain(String principal) {
+        return principal.replaceFirst("^User:(CN=)?", "");
+    }
+
     /** Returns the index that follows this one in the record. */
     Index next(Map<String, Scope> wanted, long time) {
         Index next = new Index();
         next.seenAt = time;
-        Map<String, Scope> gone = new TreeMap<>(scopes);
-        gone.keySet().removeAll(wanted.keySet());
         wanted.forEach((team, scope) -> {
-            // A new team with a prefix of one that is gone is its new name.
-            Scope before = scopes.containsKey(team)
-                    ? scopes.get(team)
-                    : gone.values().stream()
-                            .filter(old -> !Collections.disjoint(old.owns, scope.owns))
-                            .findFirst()
-                            .orElse(null);
-            gone.values().remove(before);
             Scope own = new Scope();
             own.state = scope.state;
             own.owns = scope.owns;
-            own.id = before == null ? team + "@" + time : before.id;
+            own.id = scopes.containsKey(team) ? scopes.get(team).id : team + "@" + time;
             next.scopes.put(team, own);
         });
         return next;

@@ -1,5 +1,6 @@
 package dev.cpgen.provision.state;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -46,7 +47,10 @@ public final class Settings {
     }
 
     public boolean keeps(String section, String name) {
-        return keep.getOrDefault(section, List.of()).stream()
-                .anyMatch(glob -> name.matches(Pattern.quote(glob).replace("*", "\\E.*\\Q")));
+        return matches(keep.getOrDefault(section, List.of()), name);
+    }
+
+    public static boolean matches(Collection<String> globs, String name) {
+        return globs.stream().anyMatch(glob -> name.matches(Pattern.quote(glob).replace("*", "\\E.*\\Q")));
     }
 }

@@ -1,7 +1,9 @@
 package dev.cpgen.provision.state;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The files that a pod had mounted at one moment. */
 public final class Snapshot {
@@ -47,6 +49,11 @@ public final class Snapshot {
         Map<String, Index.Scope> scopes = new HashMap<>(recorded.scopes);
         Index.Scope own = new Index.Scope();
         own.state = state.state;
+        own.owns = state.settings.owns.values().stream()
+                .flatMap(List::stream)
+                .map(Index::plain)
+                .distinct()
+                .collect(Collectors.toList());
         scopes.put(state.settings.team, own);
         return recorded.next(scopes, Math.max(seenAt, recorded.seenAt + 1));
     }
