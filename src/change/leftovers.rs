@@ -53,8 +53,9 @@ fn access(states: &[State; 2]) -> Vec<Risk> {
     let [old_owners, new_owners] = states.each_ref().map(State::owners);
     let one = |Survivor { key, id, old, new }| {
         // A team removes only the ACLs that the record has for it.
-        let is_recorded = old_owners.of("users", key).is_some_and(|team| team.has_record);
-        let is_adopted = !is_recorded && new_owners.of("users", key).is_some_and(|team| team.has_record);
+        let is_adopted = new_owners.of("users", key).is_some_and(|team| {
+            team.has_record && !old_owners.of("users", key).is_some_and(|earlier| team.reads_record_of(&earlier))
+        });
         let keeps_acls = (new["acls"].is_null() || is_adopted) && !allowed(old).is_subset(&allowed(new));
         let kept = match (!old["scram"].is_null() && new["scram"].is_null(), keeps_acls) {
             (true, true) => "password and ACLs",

@@ -82,6 +82,11 @@ impl<'s> Scope<'s> {
         self.settings[setting][section].as_array().into_iter().flatten().filter_map(Value::as_str)
     }
 
+    /// True if its Job finds in the record what the Job of an `earlier` scope has applied.
+    pub fn reads_record_of(&self, earlier: &Scope) -> bool {
+        earlier.has_record && self.settings["record"]["topic"] == earlier.settings["record"]["topic"]
+    }
+
     /// True if its Job deletes names that it has never listed.
     pub fn deletes_unlisted(&self) -> bool {
         !self.has_record || self.settings["deleteUnlisted"] == true

@@ -1,6 +1,6 @@
 //! What the Jobs of teams delete, and what they grant outside their prefixes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use kafka_verdict::change::Provisioned;
@@ -15,15 +15,10 @@ pub fn dropped<'s>(states: &'s [State; 2], section: &'s str) -> Entries<'s> {
     static ABSENT: LazyLock<Value> = LazyLock::new(|| json!({ "absent": true }));
     let [before, after] = states.each_ref().map(|state| state.entries(section));
     let [old_owners, new_owners] = states.each_ref().map(State::owners);
-    let [old_ids, new_ids] =
-        states.each_ref().map(|state| state.scopes().map(|scope| scope.id).collect::<BTreeSet<_>>());
     let gone = before.iter().filter(|(key, (_, entry))| !after.contains_key(*key) && entry["absent"] != true);
     let deleted = gone.filter_map(|(key, _)| {
         let new = new_owners.of(section, *key)?;
-        let is_recorded = old_owners.of(section, *key).is_some_and(|old| {
-            let is_renamed = !new_ids.contains(old.id) && !old_ids.contains(new.id);
-            old.has_record && (old.id == new.id || is_renamed)
-        });
+        let is_recorded = old_owners.of(section, *key).is_some_and(|old| new.reads_record_of(&old));
         let stays = new.texts("keep", section).any(|pattern| is_kept(pattern, key.1));
         ((is_recorded || new.deletes_unlisted()) && !stays).then_some((*key, (new.id, &*ABSENT)))
     });

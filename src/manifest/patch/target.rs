@@ -7,7 +7,11 @@ use crate::manifest::{Manifests, Object};
 pub fn matches(patch: &Patch, object: &Object) -> bool {
     let is = |wanted: &Option<String>, has: &str| wanted.as_ref().is_none_or(|wanted| wanted == has);
     let label = object.value.pointer("/metadata/labels/app.kubernetes.io~1component").and_then(|v| v.as_str());
-    is(&patch.kind, object.kind())
+    // The provisioning watcher has no ports and no rolling update, which a patch for all Deployments may expect.
+    let is_for_servers =
+        patch.kind.as_deref() == Some("Deployment") && patch.name.is_none() && patch.component.is_none();
+    !(is_for_servers && label == Some("watcher"))
+        && is(&patch.kind, object.kind())
         && is(&patch.name, object.name())
         && (is(&patch.component, object.component()) || is(&patch.component, label.unwrap_or_default()))
 }

@@ -3,6 +3,7 @@
 
 use kube_verdict::diff::{Id, Risk, Stake};
 
+use super::number::number;
 use super::side::Side;
 use super::words::{duration, quoted};
 use crate::platform::Topic;
@@ -23,14 +24,16 @@ pub fn risks(before: &Side, after: &Side) -> Vec<Risk> {
         Some(new) => changed(id, old, new, after),
         None => vec![removed(id, old)],
     });
-    let of_job = before.provisioned.iter().flat_map(|(key, (_, old))| {
-        let (Some(old), Some((id, new))) = (old, after.provisioned.get(key)) else { return Vec::new() };
-        match new {
-            Some(new) => changed(id, old, new, after),
-            None => {
-                let sentence = format!("topic {} is deleted with all its messages", quoted(&old.name));
-                vec![risk(id, "topic-removed", sentence, "first copy what somebody still needs")]
-            }
+    let of_job = after.provisioned.iter().flat_map(|(key, (id, new))| {
+        let removed = |condition: &str| {
+            let sentence = format!("topic {} is deleted with all its messages{condition}", quoted(key.1));
+            vec![risk(id, "topic-removed", sentence, "first copy what somebody still needs")]
+        };
+        match (before.provisioned.get(key).map(|(_, old)| old), new) {
+            (Some(Some(old)), Some(new)) => changed(id, old, new, after),
+            (Some(Some(_)), None) => removed(""),
+            (None, None) => removed(", if it exists"),
+            (Some(None), _) | (None, Some(_)) => Vec::new(),
         }
     });
     of_operators.chain(of_job).collect()
@@ -54,7 +57,8 @@ fn changed(id: &Id, old: &Topic, new: &Topic, after: &Side) -> Vec<Risk> {
     let mut risks = Vec::new();
     // A topic without a time of its own has that of the brokers.
     let is_own = |one: &&Process| one.is_broker() && one.namespace() == id.namespace && one.owner == new.owner;
-    let usual = after.processes.iter().find(is_own).map(super::retention::retention);
+    let broker = after.processes.iter().find(is_own);
+    let usual = broker.map(super::retention::retention);
     let is_set = retention(old).or(retention(new)).is_some();
     if let (Some(before), Some(after)) = (retention(old).or(usual), retention(new).or(usual))
         && is_set
@@ -69,6 +73,7 @@ fn changed(id: &Id, old: &Topic, new: &Topic, after: &Side) -> Vec<Risk> {
         );
         risks.push(risk(id, "shorter-retention", sentence, "first copy what somebody still needs"));
     }
+    risks.extend(limits(id, old, new, broker));
     let added = policy(new).split(',').map(str::trim).find(|one| !policy(old).contains(one));
     if let Some(added) = added {
         let effect = match added {
@@ -98,4 +103,39 @@ fn changed(id: &Id, old: &Topic, new: &Topic, after: &Side) -> Vec<Risk> {
         risks.push(risk(id, "single-copy", sentence, "keep 2 replicas or more"));
     }
     risks
+}
+
+/// Returns a risk for each other property whose change deletes messages, and for limits that fall back to an unknown default.
+fn limits(id: &Id, old: &Topic, new: &Topic, broker: Option<&Process>) -> Vec<Risk> {
+    const TIERED: &str = "remote.storage.enable";
+    let unlimited = |limit: i64| if limit < 0 { i64::MAX } else { limit };
+    let own = |topic: &Topic, name: &str| Some(unlimited(topic.config.get(name)?.trim().parse().ok()?));
+    let mut changes = Vec::new();
+    // The property of the topic, the policy under which it counts, and that of the brokers.
+    for (name, counts, of_brokers) in [
+        ("retention.ms", "delete", None),
+        ("retention.bytes", "delete", Some("log.retention.bytes")),
+        ("delete.retention.ms", "compact", Some("log.cleaner.delete.retention.ms")),
+        ("min.compaction.lag.ms", "compact", Some("log.cleaner.min.compaction.lag.ms")),
+    ] {
+        let usual = broker.zip(of_brokers).and_then(|(broker, name)| number(broker, name)).map(unlimited);
+        let is_dropped = own(old, name).is_some() && !new.config.contains_key(name);
+        let is_lower = own(old, name).or(usual).zip(own(new, name).or(usual)).is_some_and(|(old, new)| new < old);
+        if !policy(new).contains(counts) {
+            continue;
+        } else if is_dropped && broker.is_none() {
+            changes.push(format!("`{name}` falls back to the default of the brokers, which may be lower"));
+        } else if is_lower && of_brokers.is_some() {
+            changes.push(format!("`{name}` gets lower"));
+        }
+    }
+    let is_tiered = |topic: &Topic| topic.config.get(TIERED).is_some_and(|on| on.trim().eq_ignore_ascii_case("true"));
+    if is_tiered(old) && !is_tiered(new) {
+        changes.push(format!("without `{TIERED}`, only local disks count"));
+    }
+    let one = |change| {
+        let sentence = format!("topic {} can lose messages: {change}", quoted(&new.name));
+        risk(id, "shorter-retention", sentence, "keep the old value, or first copy what somebody still needs")
+    };
+    changes.into_iter().map(one).collect()
 }

@@ -116,6 +116,9 @@ fn settings(context: &Context, scope: &Scope, shared: &Shared) -> Value {
         settings["deleteUnlisted"] = scope.deletes_unlisted.into();
         for section in scope.sections() {
             settings["owns"][section] = teams::owned(section, scope.owns).into();
+        }
+        // Also without the section: the commit that adds it may remove the connector.
+        for section in ["topics", "schemas"] {
             settings["keep"][section] = shared.kept.patterns(section, scope).into();
         }
     }

@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 
 use super::super::derived::clusters;
 use super::Scope;
-use crate::model::resolved::Context;
+use crate::model::resolved::{Context, Kafka};
 
 /// The internal topics of Kafka Streams (`StreamsResetter`).
 const OF_STREAMS: [&str; 5] = [
@@ -43,7 +43,7 @@ impl Used {
         }
         let connectors = scopes.iter().flat_map(|scope| scope.connectors).flat_map(IndexMap::values);
         for connector in connectors.filter(|connector| !connector.is_absent()) {
-            used.add_connector(&connector.config);
+            used.add_connector(&connector.config, context.facts.kafka.as_ref());
         }
         let ksql = &context.values.ksql;
         for (_, own) in clusters(ksql, &ksql.clusters) {
@@ -59,7 +59,7 @@ impl Used {
         used
     }
 
-    fn add_connector(&mut self, config: &IndexMap<String, String>) {
+    fn add_connector(&mut self, config: &IndexMap<String, String>, kafka: Option<&Kafka>) {
         let get = |key: &str| config.get(key).map(|value| value.trim());
         let is_mirror = get("connector.class").is_some_and(|class| class.contains("Mirror"));
         let mut is_known = is_mirror || get("topics.regex").is_some();
@@ -80,6 +80,7 @@ impl Used {
                 && !value.contains("RegexRouter");
         }
         self.has_unknown |= !is_known;
+        get("topics.regex").into_iter().for_each(|regex| self.add_patterns(regex));
         if !is_mirror {
             return;
         }
@@ -87,12 +88,18 @@ impl Used {
         self.add_name("heartbeats");
         self.add_prefix("mm2-");
         self.add_prefix(&format!("{alias}{}", get("replication.policy.separator").unwrap_or(".")));
-        if get("replication.policy.class").is_some_and(|class| !class.ends_with("DefaultReplicationPolicy")) {
-            get("topics")
-                .unwrap_or_default()
-                .split([',', '|'])
-                .for_each(|regex| self.add_prefix(&literal(regex.trim())));
+        let keeps_names =
+            get("replication.policy.class").is_some_and(|class| !class.ends_with("DefaultReplicationPolicy"));
+        let reads_here =
+            kafka.zip(get("source.cluster.bootstrap.servers")).is_some_and(|(kafka, list)| leads_to(list, kafka));
+        if keeps_names || reads_here {
+            self.add_patterns(get("topics").unwrap_or_default());
         }
+    }
+
+    /// Adds all names that a list of regular expressions can match.
+    fn add_patterns(&mut self, list: &str) {
+        list.split([',', '|']).for_each(|regex| self.add_prefix(&literal(regex.trim())));
     }
 
     /// Adds a name, or the beginning of one with a placeholder such as `$1`.
@@ -131,6 +138,12 @@ impl Used {
 }
 
 const OUTPUT_PREFIX: &str = "ksql.output.topic.name.prefix";
+
+/// True if a list of addresses may name a broker of `kafka`, or the Service in front of them.
+fn leads_to(list: &str, kafka: &Kafka) -> bool {
+    let mut names = list.split(',').filter_map(|address| address.trim().rsplit("://").next()?.split(['.', ':']).next());
+    names.any(|name| kafka.hosts.iter().any(|host| host.starts_with(name)))
+}
 
 fn is_legal(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-')

@@ -265,8 +265,8 @@ pub fn login_clients(context: &Context, scope: &Scope, secrets: &mut SecretFiles
     let mut client = |mechanism| {
         let mut listeners = context.values.kafka.listeners.values();
         let listener = listeners.find(|listener| mechanism_of(listener) == Some(mechanism))?;
-        let address = |host: &String| Some(format!("{}:{}", host.rsplit_once(':')?.0, listener.port.0));
-        let bootstrap: Vec<String> = brokers.hosts.iter().take(3).filter_map(address).collect();
+        let address = |host: &str| Some(format!("{}:{}", host.rsplit_once(':')?.0, listener.port.0));
+        let bootstrap: Vec<String> = brokers.bootstrap.split(',').filter_map(address).collect();
         let mut properties = Properties::default();
         properties.set("bootstrap.servers", bootstrap.join(",")).set("security.protocol", listener.protocol());
         if let Some(ca) = listener.tls.as_ref().and_then(|tls| Tls::new(&tls.secret, &tls.ca, "").trust) {

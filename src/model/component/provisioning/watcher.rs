@@ -42,6 +42,9 @@ const READY: &str = "/tmp/ready";
 /// The most files of Secrets and ConfigMaps in one pod. With more, the Deployment may be too large for client-side apply.
 const MOST_FILES: usize = 800;
 
+/// The files from which on it surely is. The users of one team, or of the platform itself, cannot be divided.
+const TOO_MANY_FILES: usize = 2400;
+
 /// Returns the watcher. Teams with very many users are divided among several.
 pub fn instances(context: &Context, kafka: &Kafka, jobs: &[Job], findings: &mut Findings) -> Vec<Instance> {
     let own = &context.values.provisioning.watcher;
@@ -49,6 +52,11 @@ pub fn instances(context: &Context, kafka: &Kafka, jobs: &[Job], findings: &mut 
         return Vec::new();
     }
     check_resources(context, &["provisioning", "watcher", "resources"], &own.resources, findings);
+    if jobs.iter().any(|job| job.parts.len() + job.secrets.count() > TOO_MANY_FILES) {
+        let sentence = "the watcher mounts so many passwords that it may be too large for client-side apply";
+        let fix = "use `kubectl apply --server-side`, divide the users among teams, or set `enabled: false`";
+        context.warning(findings, "large-watcher", &["provisioning", "watcher"], sentence, fix);
+    }
     let mut all = Vec::new();
     let mut rest = jobs;
     while !rest.is_empty() {
