@@ -29,6 +29,10 @@ const RULES: &[(&str, &str)] = &[
     ("unique-object", "duplicate-object"),
 ];
 
+/// Rules that nothing breaks any more, each with the reason.
+pub(crate) const RETIRED_RULES: &[(&str, &str)] =
+    &[("token-without-account", "Admission gives such a Pod the ServiceAccount `default` before it is validated.")];
+
 /// Files that are no longer built in, each with a built-in file. A user's copy goes into the ConfigMap of that file.
 pub(crate) const FILES: &[(&str, &str)] =
     &[("control-center/recording_rules-generated.yml", "control-center/prometheus-generated.yml")];

@@ -74,7 +74,7 @@ const KUBE_VERDICT: Table = &[
     ("lib.rs", &["defaults", "validation"]),
 ];
 
-/// One source file: its path below `src/`, and its text without comments and unit tests.
+/// One source file: its path below `src/`, and its text without comments.
 struct File {
     path: String,
     lines: usize,
@@ -110,8 +110,7 @@ fn sources_of(folder: &str) -> Vec<File> {
     assert!(paths.len() > 10, "{} has {} files only: is it the right folder?", folder.display(), paths.len());
     let file = |path: PathBuf| {
         let text = fs::read_to_string(&path).unwrap();
-        let tested = text.split("#[cfg(test)]").next().unwrap();
-        let code: Vec<&str> = tested.lines().map(|line| line.split("//").next().unwrap()).collect();
+        let code: Vec<&str> = text.lines().map(|line| line.split("//").next().unwrap()).collect();
         let path = path.strip_prefix(&folder).unwrap().to_str().unwrap().to_string();
         File { path, lines: text.lines().count(), code: code.join("\n") }
     };
@@ -238,7 +237,8 @@ fn no_component_imports_another() {
     components.remove("derived");
     assert_eq!(crossings("model/component", &components), Vec::<String>::new());
     let derived = sources().into_iter().filter(|file| file.path.starts_with("model/component/derived/"));
-    let used = derived.flat_map(|file| [after(&file.code, "super::super::"), after(&file.code, "crate::model::component::")]);
+    let used =
+        derived.flat_map(|file| [after(&file.code, "super::super::"), after(&file.code, "crate::model::component::")]);
     let known: Vec<String> = used.flatten().filter(|word| components.contains(word)).collect();
     assert_eq!(known, Vec::<String>::new(), "derived imports components");
 }
@@ -273,6 +273,14 @@ fn components_with_clusters_declare_them() {
     for component in COMPONENTS {
         assert_eq!(values[component.key].get("clusters").is_some(), component.has_clusters, "{}", component.name);
     }
+}
+
+/// Cargo.toml turns them off, because they would compile each library twice.
+#[test]
+fn no_test_is_inside_a_library() {
+    let inside: Vec<String> =
+        all_sources().into_iter().filter(|file| file.code.contains("#[test]")).map(|file| file.path).collect();
+    assert_eq!(inside, Vec::<String>::new(), "these tests never run: move them to tests/units.rs");
 }
 
 #[test]

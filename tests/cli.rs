@@ -682,10 +682,11 @@ fn built_in_templates_can_be_printed_and_used_as_they_are() {
     assert!(list.lines().count() > 60 && list.contains("kafka/start.sh\n"));
     for path in list.lines() {
         folder.write(&format!("t/{path}"), ok(folder.run(&["show", "templates", path])));
-        assert_eq!(
-            folder.read(&format!("t/{path}")),
-            fs::read_to_string(project("templates").join(path)).expect("it is there")
-        );
+        let printed = folder.read(&format!("t/{path}"));
+        match fs::read_to_string(project("templates").join(path)) {
+            Ok(file) => assert_eq!(printed, file),
+            Err(_) => assert!(printed.starts_with("{% include \"part/") && printed.lines().count() == 1, "{path}"),
+        }
     }
     assert_eq!(
         ok(folder.run(&["render", "-f", "/dev/null", "--templates", "t"])),
@@ -741,6 +742,7 @@ fn the_schema_refuses_what_cpgen_refuses() {
         json!({"kafka": {"replica": 3}}),
         json!({"kafka": {"replicas": "3"}}),
         json!({"kafka": {"replicas": 0}}),
+        json!({"kafka": {"replicas": 0, "pools": {}}}),
         json!({"kafka": {"replicas": 1.5}}),
         json!({"kafka": {"enabled": "yes"}}),
         json!({"kafka": {"config": []}}),

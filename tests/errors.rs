@@ -337,8 +337,18 @@ fn imports() {
 }
 
 #[test]
-fn reserved() {
-    seen("reserved", &[values("pools", "kafka:\n  pools: { a: { replicas: 2 } }\n")]);
+fn pools() {
+    seen(
+        "pools",
+        &[
+            values("no ids", "kafka:\n  pools: { a: { replicas: 2 } }\n"),
+            values("ids of others", "kafka:\n  pools:\n    a: { replicas: 2, nodeIds: { first: 2 } }\n"),
+            values(
+                "no controller",
+                "kafka:\n  replicas: 0\n  roles: [broker, controller]\n  pools: { a: { nodeIds: { first: 0 } } }\n",
+            ),
+        ],
+    );
 }
 
 #[test]

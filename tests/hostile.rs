@@ -203,7 +203,6 @@ const NOT_RENDERED: &[(&str, &str)] = &[
     ("teams.qzname.owns.0", "checked as Kafka does"),
     ("monitoring.alerts.disabled.0", "chooses an alert"),
     ("monitoring.alerts.thresholds.qzname", "chooses an alert"),
-    ("kafka.pools.qzname", "reserved"),
     ("kafka.brokers.qzname", "chooses a broker"),
     ("naming.overrides.qzname", "chooses a component"),
     ("kafka.brokers.qzname.advertise.qzname", "chooses a listener"),
@@ -327,6 +326,9 @@ fn around(field: &Field) -> Value {
     if contains("users.qzname.acls.0") {
         at(&mut value, &["users", NAME, "acls", "0", "operations"], json!(["All"]));
     }
+    if contains("kafka.pools.qzname.") {
+        at(&mut value, &["kafka", "pools", NAME, "nodeIds", "first"], json!(100));
+    }
     if contains("kafka.authorization") {
         let listeners = json!({
             "replication": {"tls": {"secret": "x", "clientAuth": "required"}},
@@ -430,7 +432,7 @@ fn path_of(field: &Field) -> Vec<String> {
 
 /// The texts in which a field accepts the word. Most fields accept the word itself.
 const SHAPES: &[&str] =
-    &["qzword", "qzword:9092", "http://qzword", "1@qzword:9092", "/qzword", "qzword.example.com", "-Dqzword"];
+    &["qzword", "qzword:9092", "http://qzword", "99@qzword:9092", "/qzword", "qzword.example.com", "-Dqzword"];
 
 /// Returns the values file with `shape` at the field. If the field is a key, its value is a valid sample.
 fn document(field: &Field, shape: &str) -> String {
@@ -512,6 +514,7 @@ fn sample(map: &str, path: &[String]) -> Value {
         "sidecars" | "initContainers" => json!({"image": "x"}),
         "listeners" => json!({"port": 9199}),
         "storage" => json!({"size": "1Gi"}),
+        "pools" => json!({"nodeIds": {"first": 100}}),
         "clusters" if path[0] == "connect" => json!({"groupId": "other"}),
         "clusters" => json!({"serviceId": "other"}),
         "configFromSecrets" => json!({"secret": "x", "key": "x"}),
@@ -547,6 +550,9 @@ fn meant(object: &Value) -> Value {
     let mut value = object.clone();
     if let Some(annotations) = value.pointer_mut("/spec/template/metadata/annotations").and_then(Value::as_object_mut) {
         annotations.remove("cpgen.dev/config-checksum");
+    }
+    if let Some(files) = value.get_mut("data").and_then(Value::as_object_mut) {
+        files.shift_remove("checksum");
     }
     // `${x}` gets an annotation, so that it stays text under Flux too.
     let annotations = value["metadata"].as_object_mut().and_then(|metadata| metadata.shift_remove("annotations"));

@@ -62,3 +62,17 @@ fn key_is_another_name_of_clients() {
         assert!(both.code == 2 && both.stderr.contains("write only `clients`"), "{}", both.stderr);
     }
 }
+
+#[test]
+fn a_patch_for_all_deployments_spares_the_watcher() {
+    let patch = "{ target: { kind: Deployment }, merge: { spec: { strategy: { rollingUpdate: { maxSurge: 2 } } } } }";
+    let run =
+        Folder::with(&[("values.yaml", &format!("topics: {{ a: {{}} }}\npatches: [{patch}]\n"))]).run(&["render"]);
+    assert!(run.code == 0 && run.stdout.contains("maxSurge: 2"), "{}", run.stderr);
+}
+
+#[test]
+fn a_retired_rule_is_explained() {
+    let run = Folder::new().run(&["explain", "token-without-account"]);
+    assert!(run.code == 0 && run.stdout.contains("no longer reported"), "{}", run.stderr);
+}

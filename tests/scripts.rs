@@ -27,10 +27,10 @@ fn scripts() -> Vec<(String, String)> {
 }
 
 /// The file system of a pod below a folder. The scripts are unchanged except for their paths.
-struct Pod(Folder);
+pub struct Pod(pub Folder);
 
 impl Pod {
-    fn new() -> Pod {
+    pub fn new() -> Pod {
         let pod = Pod(Folder::new());
         let root = pod.0.0.display().to_string();
         for (path, text) in scripts() {
@@ -42,6 +42,9 @@ impl Pod {
         pod.0.write("etc/config/functions.sh", pod.0.read("part/functions.sh"));
         pod.0.write("etc/config/jolokia.sh", pod.0.read("part/jolokia.sh"));
         pod.0.write("etc/config/complete.sh", pod.0.read("kraft/complete.sh"));
+        pod.0.write("etc/config/stopped.sh", pod.0.read("kraft/stopped.sh"));
+        pod.0.write("etc/config/node.sh", pod.0.read("part/node.sh"));
+        pod.0.write("etc/live/majority.sh", pod.0.read("part/majority.sh"));
         pod.0.write("etc/live/jolokia.sh", pod.0.read("part/jolokia.sh"));
         pod.0.write("etc/live/gate.sh", pod.0.read("kafka/gate.sh"));
         pod.0.write("tmp/empty", "");
@@ -49,7 +52,7 @@ impl Pod {
     }
 
     /// Returns bash with `arguments` and only the variables in `env`.
-    fn bash(&self, arguments: &[&str], env: &[(&str, &str)]) -> Command {
+    pub fn bash(&self, arguments: &[&str], env: &[(&str, &str)]) -> Command {
         let mut command = Command::new("bash");
         let path = format!("{}:/usr/bin:/bin", self.0.0.join("bin").display());
         command.args(arguments).current_dir(&self.0.0).env_clear().env("PATH", path).env("HOSTNAME", "orders-kafka-2");
@@ -58,7 +61,7 @@ impl Pod {
     }
 
     /// Puts a bash script on the `PATH`.
-    fn program(&self, name: &str, script: &str) {
+    pub fn program(&self, name: &str, script: &str) {
         self.0.write(&format!("bin/{name}"), format!("#!/bin/bash\n{script}\n"));
         Command::new("chmod").args(["-R", "+x", "bin"]).current_dir(&self.0.0).status().unwrap();
     }
@@ -464,7 +467,8 @@ fn answer(mut stream: TcpStream, numbers: &[AtomicI64; 6]) {
     let request = BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty());
     let head: Vec<String> = request.collect();
     let asked = METRICS.iter().position(|name| head.iter().any(|line| line.contains(&format!("name={name}/Value"))));
-    let number = numbers[asked.expect("a known metric")].load(Ordering::SeqCst);
+    let Some(asked) = asked else { return drop(write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{\"status\":404}}")) };
+    let number = numbers[asked].load(Ordering::SeqCst);
     let _ = write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{\"request\":{{}},\"value\":{number},\"status\":200}}");
 }
 

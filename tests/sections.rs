@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::support::instance::{ALL, Instance, holds};
 use crate::support::keys::{keys_in, keys_of, schema};
-use crate::support::platform::{Objects, at, cpgen, merged, named, refused};
+use crate::support::platform::{Objects, at, cpgen, merged, named};
 
 struct Case {
     set: Value,
@@ -463,11 +463,6 @@ fn every_key_has_a_case() {
         missing.extend(keys_of(&schema, section).difference(&covered).map(|key| format!("{section}.{key}")));
     }
     assert_eq!(missing, BTreeSet::new(), "give these keys a case in tests/sections.rs");
-}
-
-#[test]
-fn what_is_not_built_yet_is_refused() {
-    assert!(refused(&json!({ "kafka": { "pools": { "a": {} } } })).contains("error[not-yet]"));
 }
 
 #[test]

@@ -534,6 +534,9 @@ kafka:
     digest: ""
   # Number of pods.
   replicas: 3
+  # `process.roles`. With `[broker, controller]` these pods are combined nodes, and there are no separate
+  # controllers.
+  roles: ["broker"]
   # Broker ids (`node.id`).
   nodeIds:
     # Id of the first broker or controller; the others get the next ids. Brokers and controllers must have
@@ -612,14 +615,15 @@ kafka:
   authorization: null
   # Settings for single brokers, by broker id.
   brokers: {}
-  # Reserved: cpgen cannot render several StatefulSets of brokers yet.
+  # Further StatefulSets of nodes, by name. They inherit the settings of this section. With pools, `replicas`
+  # may be 0 here.
   pools: {}
   # The source of `broker.rack`. Kafka uses racks to spread replicas over zones.
   rack:
     # The source of the rack.
     from: topologyLabel
-  # Protects partitions while brokers restart. A restarted broker becomes Ready only when no reachable broker
-  # has under-replicated partitions, and a broker does not stop while another one is down.
+  # Protects partitions while brokers restart. A restarted broker becomes Ready only when it has caught up, and
+  # a broker does not stop while another one is down.
   rollGate:
     # Turn this protection on. `false`: a broker is Ready as soon as its port is open, and a rolling update can
     # take partitions below `min.insync.replicas`.
@@ -633,6 +637,9 @@ kafka:
     # Seconds that a stopping broker waits at most for another one that is down or catching up. 0: it does not
     # wait. Keep it at least 60 seconds below `kafka.terminationGracePeriodSeconds`.
     holdSeconds: 180
+    # Seconds that a stopping node of `kafka.pools` waits at most while partitions are under-replicated or the
+    # quorum needs it. They are added to its grace period.
+    poolHoldSeconds: 3600
   # How the StatefulSet starts and replaces pods.
   rollout:
     # Replace pods automatically, or only when you delete them.

@@ -22,6 +22,10 @@ pub fn run(args: &Explain, output: &mut Output) -> Result<(), Failure> {
         output.text = rules.join("\n").into_bytes();
         return Ok(());
     }
+    if let Some((name, reason)) = renamed::RETIRED_RULES.iter().find(|(name, _)| Some(*name) == args.path.as_deref()) {
+        output.text = format!("RULE: {name}\n\nThis rule is no longer reported. {reason}\n").into_bytes();
+        return Ok(());
+    }
     if let Some(alert) = alerts().iter().find(|alert| Some(alert.name.as_str()) == args.path.as_deref()) {
         let (name, severity, text) = (&alert.name, &alert.severity, alert.runbook());
         output.text = format!("ALERT:    {name}\nSEVERITY: {severity}\n\n{text}\n").into_bytes();

@@ -16,6 +16,7 @@ pub fn json_schema() -> String {
     loosen(&mut schema);
     offer_properties(&mut schema);
     allow_earlier_keys(&mut schema);
+    allow_only_pools(&mut schema);
     if let Value::Object(map) = &mut schema {
         map.insert("title".into(), TITLE.into());
         // Such keys hold anchors.
@@ -34,16 +35,32 @@ fn offer_properties(schema: &mut Value) {
             .map(|property| (property.name.to_owned(), json!({ "description": property.summary() })))
             .collect();
         let section = resolved(schema, &schema["properties"][component.key]);
-        // Single brokers have a `config` of their own.
-        let inner = resolved(schema, &section["properties"]["brokers"]["additionalProperties"]);
+        // Single brokers and pools have a `config` of their own.
+        let [broker, pool] =
+            ["brokers", "pools"].map(|key| resolved(schema, &section["properties"][key]["additionalProperties"]));
         let name = format!("{server:?}Properties");
-        let titles = [section, inner].map(|target| definition(schema, target));
+        let titles = [section, broker, pool].map(|target| definition(schema, target));
         for title in titles.into_iter().flatten().filter(|_| !properties.is_empty()) {
             let config = &mut schema["definitions"][title]["properties"]["config"];
             config["allOf"] = json!([{ "$ref": format!("#/definitions/{name}") }]);
             schema["definitions"][&name] = json!({ "properties": properties });
         }
     }
+}
+
+/// Accepts `kafka.replicas: 0` beside pools, which the type `Replicas` does not.
+fn allow_only_pools(schema: &mut Value) {
+    let mut own = schema["definitions"]["Replicas"].clone();
+    own["minimum"] = 0.into();
+    own["description"] = "Number of pods. It may be 0 if `pools` have the brokers.".into();
+    schema["definitions"]["KafkaReplicas"] = own;
+    schema["definitions"]["Kafka"]["properties"]["replicas"]["allOf"] =
+        json!([{ "$ref": "#/definitions/KafkaReplicas" }]);
+    // As patterns, so that editors do not offer these keys twice.
+    let pools = json!({ "^pools$": { "type": "object", "minProperties": 1 } });
+    let has_pools = json!({ "required": ["pools"], "patternProperties": pools });
+    schema["definitions"]["Kafka"]["if"] = has_pools;
+    schema["definitions"]["Kafka"]["else"] = json!({ "patternProperties": { "^replicas$": { "minimum": 1 } } });
 }
 
 /// Adds the earlier names of keys as patterns, so that editors accept them and do not offer them.

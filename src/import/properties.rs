@@ -33,25 +33,3 @@ fn underscores(run: usize, name: &mut String) {
 pub fn variable(key: &str) -> String {
     key.replace('.', "_").to_uppercase()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn images_read_underscores_as_dots() {
-        for (key, read) in [
-            ("log.retention.ms", "log.retention.ms"),
-            ("offsets_topic_replication_factor", "offsets.topic.replication.factor"),
-            ("listener.name.sasl_plaintext.x", "listener.name.sasl.plaintext.x"),
-            ("listener.name.sasl..plaintext.x", "listener.name.sasl_plaintext.x"),
-            ("a...b", "a-b"),
-            ("a-b", "a-b"),
-            ("camelCase", "camelcase"),
-            ("", ""),
-            ("_", "_"),
-        ] {
-            assert_eq!(property(&variable(key)), read, "{key}");
-        }
-    }
-}

@@ -1,6 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
+use kafka_verdict::dialect::cpgen as dialect;
 use kube_verdict::pod::{containers, items, pod_template_path, pod_volumes};
 use rayon::prelude::*;
 use serde_json::{Map, Value};
@@ -10,7 +11,10 @@ use sha2::{Digest, Sha256};
 use super::{Manifests, Object, effective, script};
 
 /// The pod annotation with the checksum of the ConfigMaps that the pods read at startup.
-pub const CHECKSUM_ANNOTATION: &str = "cpgen.dev/config-checksum";
+pub const CHECKSUM_ANNOTATION: &str = dialect::CHECKSUM_ANNOTATION;
+
+/// The file beside the start script with the same checksum. A pod that has another one is older than its ConfigMap.
+const CHECKSUM_FILE: &str = "checksum";
 
 /// The annotation of a ConfigMap that is `live` if processes reload it themselves. Its changes restart no pods.
 pub const RELOAD_ANNOTATION: &str = "cpgen.dev/reload";
@@ -32,8 +36,12 @@ pub fn stamp(manifests: &mut Manifests) {
     let read = manifests.objects.par_iter().filter(|object| object.kind() == "ConfigMap" && !reloads(&object.value));
     let all: ConfigMaps = read.map(|object| ((object.namespace(), object.name()), Content::of(object))).collect();
     let checksums: Vec<_> = manifests.objects.par_iter().map(|object| checksum(object, &all)).collect();
+    let mut files = BTreeMap::new();
     for (object, checksum) in manifests.objects.iter_mut().zip(checksums) {
         if let Some(checksum) = checksum {
+            if let Some(name) = kept_config_map(&object.value) {
+                files.insert((object.namespace().map(str::to_owned), name.to_owned()), checksum.clone());
+            }
             annotate_pods(object, checksum);
         }
         if runs_on_change(object) {
@@ -41,6 +49,21 @@ pub fn stamp(manifests: &mut Manifests) {
             object.value["metadata"]["name"] = format!("{}-{sum:.10x}", object.name()).into();
         }
     }
+    for object in manifests.objects.iter_mut().filter(|object| object.kind() == "ConfigMap") {
+        if let Some(checksum) = files.remove(&(object.namespace().map(str::to_owned), object.name().to_owned()))
+            && let Some(data) = object.value.get_mut("data").and_then(Value::as_object_mut)
+        {
+            data.insert(CHECKSUM_FILE.to_owned(), checksum.into());
+        }
+    }
+}
+
+/// Returns the ConfigMap with the start script of a workload, if its pods keep a copy of it for their restarts.
+fn kept_config_map(workload: &Value) -> Option<&str> {
+    let knows_checksum =
+        |container: &Value| items(container, "env").any(|env| env["name"] == dialect::CHECKSUM_VARIABLE);
+    containers(workload).into_iter().find(|container| knows_checksum(container.value))?;
+    text(pod_volumes(workload).find(|volume| volume["name"] == "config")?, "/configMap/name")
 }
 
 fn runs_on_change(object: &Object) -> bool {
@@ -99,7 +122,7 @@ impl<'a> Content<'a> {
     fn effective(&self) -> &Output<Sha256> {
         self.effective.get_or_init(|| {
             let mut sha = Sha256::new_with_prefix(canonical(self.object.get("binaryData")));
-            for (name, text) in self.files().filter(|file| !is_script(file)) {
+            for (name, text) in self.files().filter(|file| !is_script(file) && file.0 != CHECKSUM_FILE) {
                 add_file(&mut sha, name, &effective::content(name, text));
             }
             sha.finalize()

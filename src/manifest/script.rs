@@ -106,7 +106,7 @@ enum Open {
 
 /// Returns the lines of a script without comments and empty lines. A line goes on while quotes or parentheses are open.
 /// `None` for here documents, backticks, and other syntax in which a `#` could be text.
-fn lines(text: &str) -> Option<Vec<String>> {
+pub(super) fn lines(text: &str) -> Option<Vec<String>> {
     let bytes = text.as_bytes();
     let (mut lines, mut line, mut open) = (Vec::new(), Vec::new(), Vec::new());
     // `blanks` counts the unquoted blanks at the end of `line`.
@@ -166,34 +166,4 @@ fn lines(text: &str) -> Option<Vec<String>> {
         }
     }
     open.is_empty().then_some(lines)
-}
-
-#[cfg(test)]
-mod tests {
-    use std::process::Command;
-
-    use super::lines;
-    use crate::render::Templates;
-
-    /// Returns a script as bash has parsed it, without white space.
-    fn parsed(script: &str) -> String {
-        let output =
-            Command::new("bash").arg("-c").arg(format!("f() {{\n{script}\n}}; declare -f f")).output().unwrap();
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        // Bash before 5.2 keeps the comments inside `$(...)`.
-        let text = String::from_utf8_lossy(&output.stdout);
-        text.lines().filter(|line| !line.trim_start().starts_with("# ")).flat_map(str::split_whitespace).collect()
-    }
-
-    #[test]
-    fn bash_reads_every_built_in_script_the_same_without_its_comments() {
-        let templates = Templates::default();
-        let paths: Vec<_> = Templates::built_in().into_iter().filter(|path| path.ends_with(".sh")).collect();
-        assert!(paths.contains(&"part/functions.sh"));
-        for path in paths {
-            let text = templates.text(path).unwrap();
-            let lines = lines(text).unwrap_or_else(|| panic!("{path} has syntax with which comments restart pods"));
-            assert_eq!(parsed(&lines.join("\n")), parsed(text), "{path}");
-        }
-    }
 }

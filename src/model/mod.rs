@@ -4,6 +4,7 @@
 pub mod component;
 mod external;
 mod monitoring;
+mod nodes;
 pub mod part;
 mod platform;
 pub mod resolved;

@@ -7,7 +7,7 @@ use kube_verdict::source::{Findings, nearest};
 use serde_json::{Map, Value, json};
 
 use super::component::monitoring::Scrape;
-use super::component::{COMPONENTS, monitoring};
+use super::component::{COMPONENTS, kafka, kraft, monitoring};
 use super::resolved::{
     Context, Instance, METRICS, STATEFUL_SET, TemplateObject, check_keys, check_labels, platform_labels,
 };
@@ -114,13 +114,14 @@ fn scope(context: &Context, instances: &[Instance]) -> Scope {
     let watched: Vec<&Instance> =
         instances.iter().filter(|instance| instance.ports.iter().any(|port| port.name == METRICS)).collect();
     let pods = |component: Option<&str>| {
-        let names = watched.iter().filter(|one| component.is_none_or(|name| name == one.component));
+        let names = watched.iter().filter(|one| component.is_none_or(|name| acts_as(context, one, name)));
         let patterns: Vec<String> = names.map(|instance| pod_names(instance)).collect();
         (!patterns.is_empty()).then(|| select("pod", &patterns))
     };
     let mut words: BTreeMap<String, Option<String>> =
         COMPONENTS.iter().map(|component| (word(component.name), pods(Some(component.name)))).collect();
-    let controllers = if context.facts.metadata.has_controllers() { "kraft" } else { "kafka" };
+    let controllers =
+        if context.facts.metadata.has_controllers() { kraft::COMPONENT.name } else { kafka::COMPONENT.name };
     let claims: Vec<String> = instances
         .iter()
         .filter(|instance| !instance.storage.claims.is_empty())
@@ -149,6 +150,15 @@ fn scope(context: &Context, instances: &[Instance]) -> Scope {
         replicas: instance.replicas,
     };
     Scope { words, parts: watched.iter().map(part).collect() }
+}
+
+/// True if the pods of an instance have the metrics of a component. Those of a Kafka node follow its roles.
+fn acts_as(context: &Context, instance: &Instance, component: &str) -> bool {
+    match context.facts.cluster.pools.iter().find(|pool| pool.stateful_set == instance.name) {
+        Some(pool) if component == kafka::COMPONENT.name => pool.roles.is_broker,
+        Some(pool) => component == kraft::COMPONENT.name && pool.roles.is_controller,
+        None => component == instance.component,
+    }
 }
 
 /// Returns a pattern for the names of the pods. It does not match those of `orders-connect-mongo` for `orders-connect`.

@@ -1,16 +1,16 @@
 use indexmap::IndexMap;
 use kube_verdict::schema::Minor;
-use kube_verdict::source::{Finding, Findings, Place};
+use kube_verdict::source::{Findings, Place};
 use serde::{Serialize, Serializer};
 
 use super::component::COMPONENTS;
 use super::component::kraft::{Kraft, Quorum};
 use super::part::version::{NEWER_KUBERNETES, newer_kubernetes};
-use super::resolved::{Context, Instance, License, TemplateObject, check_naming, check_reference, protect};
+use super::resolved::{Cluster, Context, Instance, License, TemplateObject, check_naming, check_reference, protect};
 use super::section::*;
 use super::values::Values;
 use super::{external, monitoring, wiring};
-use crate::values::{Node, Tree};
+use crate::values::Tree;
 
 /// A resolved platform. From here on, the values cannot cause errors.
 #[derive(Clone, Debug, Serialize)]
@@ -28,6 +28,9 @@ pub struct Platform {
     /// The kind of quorum. With `dynamic`, the number of controllers can change.
     #[serde(skip)]
     pub quorum: Quorum,
+    /// Its own Kafka nodes.
+    #[serde(skip)]
+    pub cluster: Cluster,
     /// Minor version of the Kubernetes cluster. Templates see its number.
     #[serde(serialize_with = "number")]
     pub kubernetes_minor: Minor,
@@ -72,7 +75,6 @@ pub fn resolve(
     accept: impl Fn(&mut Findings),
     findings: &mut Findings,
 ) -> Option<Platform> {
-    refuse_reserved(tree, findings);
     let metadata = metadata(values);
     let facts = wiring::facts(values, metadata);
     let context = Context { values, tree, facts };
@@ -112,6 +114,7 @@ pub fn resolve(
         pull_policy: values.images.pull_policy,
         extra: values.extra.clone(),
         provisioning_index: super::component::provisioning::index(&context, &instances),
+        cluster: context.facts.cluster,
         instances,
         monitoring,
         patches: patches(values, tree),
@@ -128,21 +131,6 @@ fn patches(values: &Values, tree: &Tree) -> Vec<PlacedPatch> {
 fn metadata(values: &Values) -> Metadata {
     let version = values.kafka.version.as_ref().unwrap_or(&values.platform.version);
     values.platform.metadata.unwrap_or(if version.has_log4j2() { Metadata::Kraft } else { Metadata::Zookeeper })
-}
-
-/// Keys that are reserved for features that do not exist yet.
-const RESERVED: &[&[&str]] = &[&["kafka", "pools"]];
-
-fn refuse_reserved(tree: &Tree, findings: &mut Findings) {
-    for path in RESERVED {
-        let Some(node) = tree.get(path) else { continue };
-        if matches!(&node.node, Node::Map(map) if map.is_empty()) || matches!(node.node, Node::Null) {
-            continue;
-        }
-        let name = path.join(".");
-        let sentence = format!("`{name}` is not supported yet");
-        findings.push(Finding::error("not-yet", name, sentence, "remove it").at(&node.place));
-    }
 }
 
 fn check_versions(context: &Context, findings: &mut Findings) {

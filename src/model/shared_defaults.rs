@@ -77,13 +77,38 @@ fn component_section(key: &str, built_in: Tree, shared: &Tree, own: Tree, findin
     // A section that no file sets keeps the position of the built-in one, even if `defaults` changes it.
     let place = own.place.clone();
     let mut whole = Tree { place, ..onto(base, own, key, findings) };
-    if !clusters.is_empty()
-        && let Node::Map(map) = &mut whole.node
-        && let Some(entry) = map.get_mut("clusters")
-    {
-        entry.value.node = Node::Map(clusters);
+    replace(&mut whole, "clusters", clusters);
+    if key == kafka::COMPONENT.key {
+        let pools = pools(&whole, findings);
+        replace(&mut whole, "pools", pools);
     }
     whole
+}
+
+/// Returns the entries of `kafka.pools`, each merged over what it inherits from `kafka`.
+fn pools(kafka: &Tree, findings: &mut Findings) -> Map {
+    let mut pools = Map::default();
+    for (name, entry) in kafka.get(&["pools"]).into_iter().flat_map(entries) {
+        let mut entry = entry.clone();
+        if matches!(entry.value.node, Node::Map(_)) {
+            let inherited = entries(kafka).filter(|(key, _)| kafka::INHERITED.contains(&key.as_str()));
+            let node = Node::Map(inherited.map(|(key, entry)| (key.clone(), entry.clone())).collect());
+            let base = Tree { node, place: entry.value.place.clone() };
+            entry.value = onto(base, entry.value, &join("kafka.pools", name), findings);
+        }
+        pools.insert(name.clone(), entry);
+    }
+    pools
+}
+
+/// Replaces the entries of the map `key`, unless there are no new ones.
+fn replace(section: &mut Tree, key: &str, entries: Map) {
+    if !entries.is_empty()
+        && let Node::Map(map) = &mut section.node
+        && let Some(entry) = map.get_mut(key)
+    {
+        entry.value.node = Node::Map(entries);
+    }
 }
 
 /// Removes the section `key` from `tree` and returns it. Null stays in its place.

@@ -133,7 +133,7 @@ macro_rules! formats {
             checks: &[$({
                 type _Checked = $module::$type;
                 (stringify!($type), $module::$check)
-            }),*],
+            },)* ("kafka.replicas", format::replicas_beside_pools)],
             synonyms: SYNONYMS,
             defaults,
         }

@@ -6,12 +6,13 @@ use sha2::{Digest, Sha256};
 use super::component::{
     Component, clusters, connect, control_center, kafka, kraft, ksql, rest_proxy, schema_registry, zookeeper,
 };
+use super::nodes;
 use super::part::format::ClusterId;
-use super::part::placement::Apart;
+use super::part::listener::Listener;
 use super::part::sql::{self, Statement};
 use super::resolved::{
-    Context, Controllers, Ensemble, Facts, HttpSecurity, HttpServer, Identity, Kafka, MAIN, Peers, Security, host,
-    object_name,
+    Cluster, Context, Controllers, Ensemble, Facts, HttpSecurity, HttpServer, Identity, Kafka, MAIN, Peers, Security,
+    addresses, host, object_name,
 };
 use super::section::*;
 use super::values::Values;
@@ -19,7 +20,8 @@ use super::values::Values;
 /// Derives the facts that several components must agree on.
 pub fn facts(values: &Values, metadata: Metadata) -> Facts {
     let own = &values.kafka;
-    let clients = kafka(values, &own.client_listener, kafka::of_clients);
+    let cluster = nodes::cluster(values, metadata);
+    let clients = kafka(values, &cluster, &own.client_listener, kafka::of_clients);
     let enterprise = values.platform.edition == Edition::Enterprise;
     let version = values.control_center.version.as_ref().unwrap_or(&values.platform.version);
     let next = control_center::is_next_generation(version);
@@ -29,7 +31,7 @@ pub fn facts(values: &Values, metadata: Metadata) -> Facts {
         metadata,
         identities: if own.enabled { identities(values) } else { Vec::new() },
         ensemble: metadata.has_zookeeper().then(|| ensemble(values)).flatten(),
-        controllers: metadata.has_controllers().then(|| controllers(values)).flatten(),
+        controllers: metadata.has_controllers().then(|| controllers(values, &cluster)).flatten(),
         peers: if metadata.is_copied() { kafka::of_peers(own) } else { Peers::default() },
         schema_registry: if values.schema_registry.enabled {
             let own = &values.schema_registry;
@@ -44,7 +46,8 @@ pub fn facts(values: &Values, metadata: Metadata) -> Facts {
         telemetry: (reports && next).then(|| format!("http://{prometheus}:{}", control_center::PROMETHEUS_PORT)),
         metrics_reporter: reports && !next,
         kafka: clients,
-        brokers: kafka(values, &own.inter_broker_listener, kafka::of_brokers),
+        brokers: kafka(values, &cluster, &own.inter_broker_listener, kafka::of_brokers),
+        cluster,
     }
 }
 
@@ -66,14 +69,19 @@ fn server(
 }
 
 /// Returns the Kafka cluster as those reach it who use this listener.
-fn kafka(values: &Values, listener: &str, security: fn(&kafka::Kafka) -> Security) -> Option<Kafka> {
+fn kafka(values: &Values, cluster: &Cluster, listener: &str, security: fn(&kafka::Kafka) -> Security) -> Option<Kafka> {
     let own = &values.kafka;
     if own.enabled {
         let port = own.listeners.get(listener).map_or(0, |listener| listener.port.0);
-        let hosts = pods(values, &kafka::COMPONENT, own.replicas.0, port);
-        // Three brokers are enough for a first connection, and the list stays the same when brokers are added.
-        let bootstrap = hosts.iter().take(3).cloned().collect::<Vec<_>>().join(",");
-        return Some(Kafka { bootstrap, brokers: own.replicas.0, hosts, external: false, security: security(own) });
+        let hosts = addresses(cluster.brokers(), port);
+        // Three brokers are enough for a first connection, and the list stays the same when brokers are added. If it would
+        // depend on the pools, the Service takes its place.
+        let has_three = cluster.pools.first().is_some_and(|pool| pool.roles.is_broker && pool.nodes.len() >= 3);
+        let bootstrap = match cluster.has_named_pools() && !has_three {
+            true => format!("{}:{port}", host(values, &object_name(values, &kafka::COMPONENT, None))),
+            false => first_three(&hosts),
+        };
+        return Some(Kafka { bootstrap, brokers: hosts.len() as u32, hosts, external: false, security: security(own) });
     }
     let external = values.external.kafka.as_ref().filter(|kafka| !kafka.bootstrap.trim().is_empty())?;
     let hosts = external.bootstrap.split(',').map(|address| address.trim().to_string()).collect();
@@ -84,6 +92,10 @@ fn kafka(values: &Values, listener: &str, security: fn(&kafka::Kafka) -> Securit
         external: true,
         security: external.security(),
     })
+}
+
+fn first_three(hosts: &[String]) -> String {
+    hosts[..hosts.len().min(3)].join(",")
 }
 
 /// Returns how the components of the platform prove to its brokers who they are.
@@ -129,20 +141,17 @@ fn with_port(server: &str, port: u32) -> String {
     if server.contains(':') { server.to_string() } else { format!("{server}:{port}") }
 }
 
-fn controllers(values: &Values) -> Option<Controllers> {
+fn controllers(values: &Values, cluster: &Cluster) -> Option<Controllers> {
     const VOTERS: &str = "controller.quorum.voters";
     let cluster_id = cluster_id(values);
-    if values.kraft.enabled {
-        let hosts = pods(values, &kraft::COMPONENT, values.kraft.replicas.0, kraft::PORT);
-        let first = values.kraft.node_ids.first.0;
-        let voter = |(number, host): (usize, &String)| format!("{}@{host}", first as usize + number);
+    let hosts = addresses(cluster.controllers(), Listener::of_controllers().port.0);
+    if !hosts.is_empty() {
+        let voters = cluster.controllers().zip(&hosts).map(|(node, host)| format!("{}@{host}", node.id));
         let addresses = match values.kraft.quorum {
-            kraft::Quorum::Static | kraft::Quorum::Upgrade => {
-                (VOTERS, hosts.iter().enumerate().map(voter).collect::<Vec<_>>().join(","))
-            }
+            kraft::Quorum::Static | kraft::Quorum::Upgrade => (VOTERS, voters.collect::<Vec<_>>().join(",")),
             // Three controllers are enough for a first connection, and the list stays the same when others are added.
             kraft::Quorum::Dynamic | kraft::Quorum::Changing => {
-                ("controller.quorum.bootstrap.servers", hosts.iter().take(3).cloned().collect::<Vec<_>>().join(","))
+                ("controller.quorum.bootstrap.servers", first_three(&hosts))
             }
         };
         return Some(Controllers { addresses, hosts, cluster_id });
@@ -213,7 +222,7 @@ fn ksql_statements(values: &Values) -> Vec<(String, HttpServer, Vec<Statement>)>
 /// Reports settings of different components that do not work together.
 pub fn check(context: &Context, findings: &mut Findings) {
     let values = context.values;
-    let Facts { metadata, ensemble, controllers, .. } = &context.facts;
+    let Facts { metadata, ensemble, controllers, cluster, .. } = &context.facts;
     for (section, key, is_missing) in [
         ("zookeeper", "external.zookeeper.connect", metadata.has_zookeeper() && ensemble.is_none()),
         ("kraft", "external.kraft.voters", metadata.has_controllers() && controllers.is_none()),
@@ -225,54 +234,14 @@ pub fn check(context: &Context, findings: &mut Findings) {
         let fix = format!("set {key}, or enable {section}");
         context.error(findings, "missing-quorum", &[section, "enabled"], sentence, fix);
     }
-    if values.kafka.enabled && metadata.has_controllers() {
-        check_ids(context, findings);
-        if !values.kraft.enabled && controllers.is_some() && values.kraft.cluster_id.0.is_empty() {
-            let sentence = "the external controllers already have a cluster id";
-            let fix = "set kraft.clusterId to it: `kafka-cluster cluster-id` prints it";
-            context.error(findings, "missing-cluster-id", &["kraft", "clusterId"], sentence, fix);
-        }
+    let is_external = controllers.is_some() && cluster.controllers().next().is_none();
+    if values.kafka.enabled && is_external && values.kraft.cluster_id.0.is_empty() {
+        let sentence = "the external controllers already have a cluster id";
+        let fix = "set kraft.clusterId to it: `kafka-cluster cluster-id` prints it";
+        context.error(findings, "missing-cluster-id", &["kraft", "clusterId"], sentence, fix);
     }
-    for (section, replicas, is_deployed) in [
-        ("zookeeper", values.zookeeper.replicas.0, metadata.has_zookeeper() && values.zookeeper.enabled),
-        ("kraft", values.kraft.replicas.0, metadata.has_controllers() && values.kraft.enabled),
-    ] {
-        if is_deployed && replicas % 2 == 0 {
-            let sentence = format!("{replicas} voters survive no more failures than {}", replicas - 1);
-            let fix = format!("take {} or {}", replicas - 1, replicas + 1);
-            context.warning(findings, "even-quorum", &[section, "replicas"], sentence, fix);
-        }
+    if metadata.has_zookeeper() && values.zookeeper.enabled {
+        nodes::check_voters(context, &["zookeeper", "replicas"], values.zookeeper.replicas.0, findings);
     }
-    let zones = values.kafka.placement.zones;
-    let knows_zones =
-        values.kafka.reads_zone_label(values.kubernetes.version.minor()) || values.kafka.all_racks_are_set();
-    if zones == Apart::Required && values.kafka.enabled && knows_zones && !values.kafka.all_racks_are_set() {
-        let what = "brokers learn their zone from Kubernetes 1.35 on";
-        context.assumes_kubernetes(findings, &["kafka", "placement", "zones"], what);
-    }
-    if zones == Apart::Required && !knows_zones {
-        let sentence = "brokers are spread over zones but do not know theirs, so replicas of a partition may share one";
-        let fix = "use Kubernetes 1.35 or later with `rack.from: topologyLabel`, or name each zone in kafka.brokers";
-        context.warning(findings, "no-rack", &["kafka", "placement", "zones"], sentence, fix);
-    }
-}
-
-/// Reports controllers with the id of a broker.
-fn check_ids(context: &Context, findings: &mut Findings) {
-    let values = context.values;
-    let brokers = values.kafka.node_ids.first.0..values.kafka.node_ids.first.0 + values.kafka.replicas.0;
-    let controllers = values.kraft.node_ids.first.0..values.kraft.node_ids.first.0 + values.kraft.replicas.0;
-    if values.kraft.enabled && brokers.start < controllers.end && controllers.start < brokers.end {
-        let sentence = format!(
-            "controllers {} to {} have ids of brokers ({} to {})",
-            controllers.start,
-            controllers.end - 1,
-            brokers.start,
-            brokers.end - 1
-        );
-        let is_set = |section| context.tree.get(&[section, "nodeIds", "first"]).is_some_and(|n| !n.place.is_default());
-        let section = if !is_set("kraft") && is_set("kafka") { "kafka" } else { "kraft" };
-        let fix = "move kraft.nodeIds.first behind the brokers";
-        context.error(findings, "id-overlap", &[section, "nodeIds", "first"], sentence, fix);
-    }
+    nodes::check(context, findings);
 }

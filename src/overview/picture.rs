@@ -6,7 +6,7 @@ use super::requirements::host;
 use crate::check::Checked;
 use crate::model::Platform;
 use crate::model::component::{COMPONENTS, kafka, kraft, zookeeper};
-use crate::model::resolved::{Audience, Instance};
+use crate::model::resolved::{Audience, Instance, POOL_LABEL};
 
 /// A platform as a graph: its parts, and who connects to whom.
 #[derive(Clone, Debug)]
@@ -64,18 +64,26 @@ pub struct Link {
 
 /// Returns the picture of a platform. The connections are those in the configuration files of its components.
 pub fn picture(platform: &Platform, checked: &Checked) -> Picture {
+    // All pools are one Kafka to its clients.
+    let (pools, instances): (Vec<&Instance>, Vec<_>) = platform
+        .instances
+        .iter()
+        .partition(|one| one.labels.contains_key(POOL_LABEL) && one.component == kafka::COMPONENT.name);
     let mut picture = Picture {
         name: platform.name.clone(),
         namespace: platform.namespace.clone(),
         version: platform.version.clone(),
-        parts: platform.instances.iter().map(part).collect(),
+        parts: instances.iter().copied().map(part).collect(),
         links: BTreeSet::new(),
     };
+    for part in picture.parts.iter_mut().filter(|part| part.role == Role::Kafka) {
+        part.pods += pools.iter().map(|pool| pool.replicas).sum::<u32>();
+    }
     let mut services: HashMap<&str, usize> = HashMap::new();
-    for (index, instance) in platform.instances.iter().enumerate() {
+    for (index, instance) in instances.iter().enumerate() {
         services.extend([(instance.name.as_str(), index), (instance.headless_service.as_str(), index)]);
     }
-    for (from, instance) in platform.instances.iter().enumerate() {
+    for (from, instance) in instances.iter().enumerate() {
         for (property, value) in properties(instance, checked) {
             picture.connect(from, property, value, &services);
         }

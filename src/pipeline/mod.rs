@@ -67,7 +67,11 @@ pub(crate) fn platform<E: From<Findings>>(
 }
 
 /// Renders the templates, applies patches, label, checksums and apply order, and checks the objects.
-pub(crate) fn manifests(platform: &Platform, templates: &Templates, findings: &mut Findings) -> Result<Checked, Findings> {
+pub(crate) fn manifests(
+    platform: &Platform,
+    templates: &Templates,
+    findings: &mut Findings,
+) -> Result<Checked, Findings> {
     let rendered = render::render(platform, templates)?;
     let mut manifests = Manifests::parse(rendered)?;
     if let Some(namespace) = &platform.namespace {

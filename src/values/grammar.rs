@@ -56,7 +56,7 @@ impl Assignment {
         let has_properties = |component: &str| defaults.get(&[component, PROPERTIES]).is_some();
         let behind = match keys.as_slice() {
             [component, PROPERTIES, _, _, ..] if has_properties(component) => 2,
-            [component, "clusters", _, PROPERTIES, _, _, ..] if has_properties(component) => 4,
+            [component, "clusters" | "pools", _, PROPERTIES, _, _, ..] if has_properties(component) => 4,
             _ => return,
         };
         let name = keys[behind..].join(".");

@@ -29,11 +29,14 @@ pub(super) enum Path<'a> {
 }
 
 impl Path<'_> {
-    /// Returns the default at this path. Those of a cluster are the defaults of its component.
+    /// Returns the default at this path. Those of a cluster or a pool are the defaults of its component.
     pub(super) fn default<'t>(&self, defaults: &'t Tree) -> Option<&'t Tree> {
         match self {
             Path::Top => Some(defaults),
             Path::Key(Path::Key(component, "clusters"), _) => component.default(defaults),
+            Path::Key(Path::Key(Path::Key(component, "pools"), _), key @ ("resources" | "placement" | "storage")) => {
+                component.default(defaults)?.get(&[key])
+            }
             Path::Key(parent, key) => parent.default(defaults)?.get(&[key]),
             Path::Index(..) => None,
         }

@@ -2,23 +2,19 @@
 # Starts one broker. SIGTERM must end the script while it is still the container's first process.
 trap 'exit 143' TERM
 set -eu
-. /etc/cpgen/config/functions.sh
+. /etc/cpgen/config/node.sh
 
-own=$config/broker-$id.properties
-pod_file=$config/pod-$id.properties
-[ -f "$pod_file" ] || pod_file=$config/pod.properties
-[ -f "$own" ] || own=
-configure server.properties $own
+configure_node
 if [ -n "${CPGEN_WAIT_ZOOKEEPER:-}" ]; then
   await "$CPGEN_WAIT_ZOOKEEPER" $live/zookeeper is_serving
   # A migration to KRaft that was taken back leaves its metadata. The next try must not begin with it.
-  [[ $(</tmp/server.properties) == *zookeeper.metadata.migration.enable=true* ]] ||
+  [[ $(<"$properties") == *zookeeper.metadata.migration.enable=true* ]] ||
     rm -rf /var/lib/kafka/*/logs/__cluster_metadata-0
 fi
 if [ -n "${CPGEN_WAIT_CONTROLLERS:-}" ]; then
-  kafka-storage format --ignore-formatted --cluster-id "$CPGEN_CLUSTER_ID" --config /tmp/server.properties
+  kafka-storage format --ignore-formatted --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
   await "$CPGEN_WAIT_CONTROLLERS" $live/controllers is_open
 fi
 export EXTRA_ARGS='-name kafkaServer'
 attach KAFKA
-exec kafka-server-start /tmp/server.properties
+exec kafka-server-start "$properties"

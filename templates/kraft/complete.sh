@@ -21,10 +21,3 @@ complete() {
   trap - EXIT
   echo "$1 is complete"
 }
-
-# has_stopped HOST PORT: whether the name is gone or the connection is refused. A timeout proves nothing.
-has_stopped() {
-  local status=0
-  is_open "$1" "$2" || status=$?
-  [ "$status" = 1 ]
-}

@@ -6,6 +6,7 @@ set -eu
 . /etc/cpgen/config/functions.sh
 . /etc/cpgen/config/jolokia.sh
 . /etc/cpgen/config/complete.sh
+. /etc/cpgen/config/stopped.sh
 stage=$(<"$config/stage")
 brokers=$(wc -l <"$config/brokers")
 

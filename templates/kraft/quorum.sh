@@ -5,6 +5,7 @@ trap 'exit 143' TERM
 set -eu
 . /etc/cpgen/config/functions.sh
 . /etc/cpgen/config/complete.sh
+. /etc/cpgen/config/stopped.sh
 stage=$(<"$config/stage")
 mapfile -t wanted <"$config/controllers"
 : "${wanted[0]:?there is no controller}"

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Starts one KRaft controller of a quorum that can change. SIGTERM must end the script while it is still the container's
-# first process.
+# Starts one KRaft controller of a dynamic quorum, which may be a broker too. SIGTERM must end the script while it is
+# still the container's first process.
 trap 'exit 143' TERM
 set -eu
-. /etc/cpgen/config/functions.sh
+. /etc/cpgen/config/node.sh
 . /etc/cpgen/config/jolokia.sh
 
 # claims: prints why a new cluster could replace one that exists. Fails if a controller leads.
@@ -26,11 +26,12 @@ claims() {
   done <"$live/brokers"
 }
 
-configure controller.properties
+configure_node
+meta=${CPGEN_METADATA_DIR:-/var/lib/kafka/metadata/logs}/meta.properties
 # A controller with an empty disk joins the cluster that is there. It cannot vote before it has all metadata.
 member=--no-initial-controllers
 # Only the first one can begin a new cluster. For that, all others must say that they are empty too.
-if [ "$ordinal" = 0 ] && [ ! -f /var/lib/kafka/metadata/logs/meta.properties ]; then
+if [ "$ordinal" = 0 ] && [ -z "${CPGEN_ONLY_JOINS:-}" ] && [ ! -f "$meta" ]; then
   said=
   while found=$(claims); do
     if [ -z "$found" ] || [ -e /tmp/format ]; then
@@ -46,7 +47,7 @@ if [ "$ordinal" = 0 ] && [ ! -f /var/lib/kafka/metadata/logs/meta.properties ]; 
     sleep 2
   done
 fi
-kafka-storage format --ignore-formatted "$member" --cluster-id "$CPGEN_CLUSTER_ID" --config /tmp/controller.properties
+kafka-storage format --ignore-formatted "$member" --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
 export EXTRA_ARGS='-name kafkaServer'
 attach KAFKA
-exec kafka-server-start /tmp/controller.properties
+exec kafka-server-start "$properties"

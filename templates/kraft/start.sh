@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Starts one KRaft controller. SIGTERM must end the script while it is still the container's first process.
+# Starts one KRaft controller, which may be a broker too. SIGTERM must end the script while it is still the container's
+# first process.
 trap 'exit 143' TERM
 set -eu
-. /etc/cpgen/config/functions.sh
+. /etc/cpgen/config/node.sh
 
 # orphans: prints who holds metadata while no controller leads; nothing where an empty disk does no harm. Without a
 # leader empty disks would be a majority soon, elect one of them, and everything that others hold would be forgotten.
@@ -21,8 +22,9 @@ orphans() {
   echo "$found"
 }
 
-configure controller.properties
-if [ -n "${CPGEN_JOLOKIA_PORT:-}" ] && [ ! -f /var/lib/kafka/metadata/logs/meta.properties ]; then
+configure_node
+meta=${CPGEN_METADATA_DIR:-/var/lib/kafka/metadata/logs}/meta.properties
+if [ -n "${CPGEN_JOLOKIA_PORT:-}" ] && [ -f "$config/jolokia.sh" ] && [ ! -f "$meta" ]; then
   . "$config/jolokia.sh"
   said=
   while found=$(orphans) && [ -n "$found" ] && [ ! -e /tmp/format ]; do
@@ -35,7 +37,7 @@ if [ -n "${CPGEN_JOLOKIA_PORT:-}" ] && [ ! -f /var/lib/kafka/metadata/logs/meta.
     sleep 5
   done
 fi
-kafka-storage format --ignore-formatted --cluster-id "$CPGEN_CLUSTER_ID" --config /tmp/controller.properties
+kafka-storage format --ignore-formatted --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
 export EXTRA_ARGS='-name kafkaServer'
 attach KAFKA
-exec kafka-server-start /tmp/controller.properties
+exec kafka-server-start "$properties"

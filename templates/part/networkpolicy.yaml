@@ -3,6 +3,6 @@ kind: NetworkPolicy
 {% include "part/metadata.yaml" %}
 spec:
   podSelector:
-    matchLabels: {{ workload.selector | json }}
+    matchLabels: {{ object.selector | json }}
   policyTypes: [Ingress]
   ingress: {{ object.ingress | json }}

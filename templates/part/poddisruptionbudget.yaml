@@ -4,4 +4,4 @@ kind: PodDisruptionBudget
 spec:
   maxUnavailable: {{ object.maxUnavailable }}
   selector:
-    matchLabels: {{ workload.selector | json }}
+    matchLabels: {{ object.selector | json }}

@@ -7,7 +7,7 @@ use crate::support::instance::Instance;
 use crate::support::platform::merged;
 
 pub fn cases() -> Vec<Case> {
-    [listeners(), node_ports(), load_balancers(), passthrough(), brokers(), roll()]
+    [listeners(), node_ports(), load_balancers(), passthrough(), brokers(), pools(), roll()]
         .into_iter()
         .flatten()
         .map(|case| case.on(&["kafka"]))
@@ -83,7 +83,6 @@ fn listeners() -> Vec<Case> {
         refused("a port twice", json!({ "listeners": { "own": { "port": 9092 } } }), "port-taken"),
         refused("the exporter's port", json!({ "listeners": { "own": { "port": 9404 } } }), "port-taken"),
         refused("not a name", json!({ "listeners": { "o-w_n": {} } }), "listener-name"),
-        refused("pools", json!({ "pools": { "own": {} } }), "not-yet"),
     ]
 }
 
@@ -349,6 +348,63 @@ fn exposed_from_70() -> Value {
     let mut set = exposed(json!({ "nodePort": { "annotations": { "own": "{id}-{ordinal}" } } }));
     set["nodeIds"] = json!({ "first": 70 });
     set
+}
+
+fn pools() -> Vec<Case> {
+    let pool = json!({ "pools": { "own": { "nodeIds": { "first": 100 } } } });
+    let of_pool = |name: &str, set: Value, parts: &'static [&'static str]| {
+        let found = move |i: &Instance| {
+            let text = format!("{}{}", i.get("StatefulSet", "-own"), i.get("ConfigMap", "-own-config"));
+            parts.iter().all(|part| text.contains(part))
+        };
+        case(name, merged(&pool, &json!({ "pools": { "own": set } })), found).with(pool.clone())
+    };
+    let kraft = json!({ "platform": { "metadata": "kraft" } });
+    let disk = json!({
+        "size": "7Gi", "class": "slow", "selector": { "a": "b" }, "labels": { "c": "d" }, "annotations": { "e": "f" },
+        "accessMode": "ReadWriteOncePod",
+    });
+    let placement = json!({
+        "hosts": "none", "zones": "required", "nodeSelector": { "a": "b" }, "tolerations": [{ "key": "k", "operator": "Exists" }],
+        "affinity": { "podAffinity": {} },
+    });
+    let combined = json!({ "roles": ["broker", "controller"] });
+    vec![
+        case("roles", combined.clone(), |i| i.property("process.roles") == Some("broker,controller"))
+            .top(kraft.clone()),
+        of_pool("pools.*.roles", combined, &["process.roles=broker,controller"]).top(kraft),
+        of_pool("pools.*.replicas", json!({ "replicas": 3 }), &[r#""replicas":3"#]),
+        of_pool("pools.*.nodeIds", json!({ "nodeIds": { "first": 321 } }), &[r#""CPGEN_FIRST_ID","value":"321""#]),
+        of_pool("pools.*.rack", json!({ "rack": "west" }), &["broker.rack=west"]),
+        of_pool("pools.*.config", json!({ "config": { "num.io.threads": "17" } }), &["num.io.threads=17"]),
+        of_pool("pools.*.heap", json!({ "heap": "333Mi" }), &["-Xmx333m"]),
+        of_pool(
+            "pools.*.resources",
+            json!({ "resources": { "requests": { "cpu": "77m" }, "limits": { "memory": "9Gi" } } }),
+            &["77m", "9Gi"],
+        ),
+        of_pool(
+            "pools.*.storage",
+            json!({ "storage": { "disk0": disk } }),
+            &["7Gi", "slow", r#""a":"b""#, r#""c":"d""#, r#""e":"f""#, "ReadWriteOncePod"],
+        ),
+        of_pool(
+            "an ephemeral pool",
+            json!({ "storage": { "disk0": { "ephemeral": true } } }),
+            &[r#""disk0","emptyDir""#],
+        ),
+        of_pool(
+            "pools.*.placement",
+            json!({ "placement": placement }),
+            &[r#""affinity":{"podAffinity":{}}"#, "DoNotSchedule", r#""nodeSelector":{"a":"b"}"#, r#""key":"k""#],
+        ),
+        case("rollGate.poolHoldSeconds", json!({ "rollGate": { "poolHoldSeconds": 1000 } }), |i| {
+            let pod = &i.get("StatefulSet", "-own")["spec"]["template"]["spec"];
+            let of_probe = pod["containers"][0]["livenessProbe"]["terminationGracePeriodSeconds"].as_u64();
+            pod["terminationGracePeriodSeconds"].as_u64() == of_probe.map(|seconds| seconds + 1000)
+        })
+        .with(pool.clone()),
+    ]
 }
 
 fn roll() -> Vec<Case> {

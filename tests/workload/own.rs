@@ -393,7 +393,7 @@ fn kraft() -> Vec<Case> {
             i.env("CPGEN_JOLOKIA_PORT").is_null()
                 && !i.config("controller.properties").is_empty()
                 && i.config("jolokia.sh").is_empty()
-                && i.get("ConfigMap", "-live").is_null()
+                && i.objects.file("orders-kraft-live", "quorum").is_empty()
         })
         .on(&["kraft"]),
         case("formatGuard.port", json!({ "formatGuard": { "port": 7888 } }), |i| {

@@ -38,7 +38,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "2c95b881e3f89aa0a1724a1c55ee350f"
+        cpgen.dev/config-checksum: "91453440d6714d27e967ee9ab334fe5e"
     spec:
       serviceAccountName: cp-connect
       automountServiceAccountToken: false
@@ -96,6 +96,10 @@ spec:
               fieldPath: status.podIP
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8083

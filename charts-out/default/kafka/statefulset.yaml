@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "24f41e1194f79a242316b46fae5f3efc"
+        cpgen.dev/config-checksum: "7cbd67522c327bc6bf41973617c7a927"
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false
@@ -103,6 +103,10 @@ spec:
           value: "9092"
         - name: CPGEN_HOLD_SECONDS
           value: "180"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: replication
           containerPort: 9091

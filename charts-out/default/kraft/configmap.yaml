@@ -35,10 +35,11 @@ data:
     rootLogger.appenderRef.stdout.ref=STDOUT
   start.sh: |
     #!/usr/bin/env bash
-    # Starts one KRaft controller. SIGTERM must end the script while it is still the container's first process.
+    # Starts one KRaft controller, which may be a broker too. SIGTERM must end the script while it is still the container's
+    # first process.
     trap 'exit 143' TERM
     set -eu
-    . /etc/cpgen/config/functions.sh
+    . /etc/cpgen/config/node.sh
 
     # orphans: prints who holds metadata while no controller leads; nothing where an empty disk does no harm. Without a
     # leader empty disks would be a majority soon, elect one of them, and everything that others hold would be forgotten.
@@ -57,8 +58,9 @@ data:
       echo "$found"
     }
 
-    configure controller.properties
-    if [ -n "${CPGEN_JOLOKIA_PORT:-}" ] && [ ! -f /var/lib/kafka/metadata/logs/meta.properties ]; then
+    configure_node
+    meta=${CPGEN_METADATA_DIR:-/var/lib/kafka/metadata/logs}/meta.properties
+    if [ -n "${CPGEN_JOLOKIA_PORT:-}" ] && [ -f "$config/jolokia.sh" ] && [ ! -f "$meta" ]; then
       . "$config/jolokia.sh"
       said=
       while found=$(orphans) && [ -n "$found" ] && [ ! -e /tmp/format ]; do
@@ -71,10 +73,10 @@ data:
         sleep 5
       done
     fi
-    kafka-storage format --ignore-formatted --cluster-id "$CPGEN_CLUSTER_ID" --config /tmp/controller.properties
+    kafka-storage format --ignore-formatted --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
     export EXTRA_ARGS='-name kafkaServer'
     attach KAFKA
-    exec kafka-server-start /tmp/controller.properties
+    exec kafka-server-start "$properties"
   functions.sh: |
     # What the start scripts of all components share. It needs bash and coreutils, no more: newer images carry neither curl
     # nor nc nor python.
@@ -92,6 +94,27 @@ data:
         exit 1
       done
     }
+
+    # keep_config ARGUMENT...: lets a pod restart with the configuration that it was created for. A ConfigMap changes under all
+    # its pods at once, so that a bad setting would also stop those that a rolling update has not reached.
+    keep_config() {
+      local kept=/tmp/config file text
+      [ "$config" != "$kept" ] || return 0
+      if [ "$(cat "$config/checksum" 2>/dev/null)" != "$CPGEN_CONFIG_CHECKSUM" ]; then
+        [ -d "$kept" ] || return 0
+        echo "the ConfigMap has changed: this pod starts with its own configuration in $kept"
+        exec bash "$kept/start.sh" "$@"
+      fi
+      [ ! -d "$kept" ] || return 0
+      mkdir -p "$kept.new"
+      for file in "$config"/*; do
+        IFS= read -rd '' text <"$file" || true
+        printf %s "${text//"$config"/$kept}" >"$kept.new/${file##*/}"
+      done
+      [ "$(<"$config/checksum")" != "$CPGEN_CONFIG_CHECKSUM" ] || mv "$kept.new" "$kept"
+    }
+
+    [[ $0 != */start.sh || -z ${CPGEN_CONFIG_CHECKSUM:-} ]] || keep_config "$@"
 
     # The id of this Kafka node.
     if [ -n "${CPGEN_FIRST_ID:-}" ]; then
@@ -111,7 +134,8 @@ data:
       [[ $reply == *"Mode: "* ]]
     }
 
-    # await COUNT FILE CHECK: returns when COUNT of the HOST:PORT lines in FILE pass CHECK.
+    # await COUNT FILE CHECK [SCRIPT]: returns when COUNT of the HOST:PORT lines in FILE pass CHECK. One fewer is enough if
+    # SCRIPT, which gets the seconds so far, succeeds.
     await() {
       local address passed said=
       while :; do
@@ -120,15 +144,17 @@ data:
           "$3" "${address%:*}" "${address##*:}" && passed=$((passed + 1))
         done <"$2"
         [ "$passed" -ge "$1" ] && return
+        [[ $passed -gt 0 && $((passed + 1)) == "$1" && -f ${4:-} ]] && bash "$4" "$SECONDS" && return
         [ "$said" = "$passed" ] || echo "waiting: $passed of at least $1 are there ($2)"
         said=$passed
         sleep 2
       done
     }
 
-    # await_brokers: returns when enough brokers take connections to hold the replicas of internal topics.
+    # await_brokers: returns when enough brokers take connections to hold the replicas of internal topics, or to serve
+    # those that exist.
     await_brokers() {
-      await "$CPGEN_WAIT_BROKERS" "$live/brokers" is_open
+      await "$CPGEN_WAIT_BROKERS" "$live/brokers" is_open "$live/degraded.sh"
     }
 
     # pod_properties FILE: prints FILE with what only this pod knows in the place of {pod}, {podIP}, {hostIP}, {zone}, {id},
@@ -269,6 +295,62 @@ data:
       fi
       export "$name=$options"
     }
+  node.sh: |
+    # What the start scripts of brokers and controllers share.
+    . /etc/cpgen/config/functions.sh
+
+    # configure_node: runs configure for this Kafka node, and sets $properties to the result.
+    configure_node() {
+      local name=server.properties own=$config/broker-${id:-}.properties pod_file=$config/pod-${id:-}.properties
+      [ -f "$config/$name" ] || name=controller.properties
+      [ -f "$pod_file" ] || pod_file=$config/pod.properties
+      [ -f "$own" ] || own=
+      properties=/tmp/$name
+      if [ -n "${CPGEN_READY_PORT:-}" ] && falls_back "$config/$name" ${own:+"$own"}; then
+        echo "this node has failed to start while another one is down: it starts with the properties that it was last Ready with"
+        config=/tmp/fallback configure "$name"
+      else
+        configure "$name" ${own:+"$own"}
+      fi
+    }
+
+    # falls_back FILE...: whether this broker should start with its last good properties instead of those in FILEs. If so, they
+    # are in /tmp/fallback. Kubernetes 1.37 replaces every old pod that is not Ready, even if the new template has already stopped
+    # another one. ready.sh saves /tmp/static.properties, which has no Secrets, in the first log directory.
+    falls_back() {
+      local static=/tmp/static.properties good=/tmp/log-dir/cpgen-last-good-v1.properties line has_failed=
+      [[ ! -e $static || -e /tmp/ready.latch ]] || has_failed=1
+      rm -rf /tmp/fallback
+      cat "$@" >$static
+      while IFS= read -r line; do
+        [[ $line != log.dirs=* ]] || { line=${line#*=} && ln -sfn "${line%%,*}" /tmp/log-dir; }
+      done <$static
+      [[ -n $has_failed && -s $good && $(<$good) != "$(<$static)" ]] || return 1
+      [ "$(identity <$good)" = "$(identity <$static)" ] && is_later_broker_down || return 1
+      mkdir /tmp/fallback
+      cp $good "/tmp/fallback/${1##*/}"
+      [ ! -f "$config/pod.properties" ] || cp "$config/pod.properties" /tmp/fallback
+    }
+
+    # identity: prints the properties about roles, disks and metadata. A node cannot go back on those.
+    identity() {
+      local line
+      while IFS= read -r line; do
+        case $line in
+          process.roles=* | log.dir* | metadata.log.dir=* | zookeeper.* | controller.* | inter.broker.protocol.*) echo "$line" ;;
+        esac
+      done
+    }
+
+    # is_later_broker_down: whether a broker behind this one in the list is down. So of those that fail, the last stays down.
+    is_later_broker_down() {
+      local peer is_later=
+      while read -r peer; do
+        [ -z "$is_later" ] || is_open "${peer%:*}" "${peer##*:}" || return 0
+        [[ $peer != "$HOSTNAME".* ]] || is_later=1
+      done <"$live/brokers"
+      return 1
+    }
   jolokia.sh: |
     # answer HOST MBEAN [ATTRIBUTE]: prints what the process there replies, as JSON.
     answer() {
@@ -295,3 +377,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
+  checksum: "85a490027e8cf73f9c259d6b33afc126"

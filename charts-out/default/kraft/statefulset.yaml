@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: df51fe669ea38b6c536a95f882e27d23
+        cpgen.dev/config-checksum: "85a490027e8cf73f9c259d6b33afc126"
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false
@@ -93,6 +93,10 @@ spec:
           value: "9990"
         - name: CPGEN_JOLOKIA_PORT
           value: "7777"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: controller
           containerPort: 9093
@@ -121,6 +125,12 @@ spec:
           periodSeconds: 15
           timeoutSeconds: 5
           failureThreshold: 6
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - bash
+              - /etc/cpgen/live/stop.sh
         resources:
           requests:
             cpu: "250m"

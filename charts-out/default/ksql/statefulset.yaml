@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "8c985c3ff0bed65b76b265daabec20a2"
+        cpgen.dev/config-checksum: "863c1a510a369f64f4ee44fa73a55d04"
     spec:
       serviceAccountName: cp-ksql
       automountServiceAccountToken: false
@@ -96,6 +96,10 @@ spec:
           value: "9404"
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8088

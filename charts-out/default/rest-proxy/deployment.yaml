@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "323d4097ef29aaf42e7c0b3ba85c64be"
+        cpgen.dev/config-checksum: acf11ab40c5bcca5932ddd36ca65a50e
     spec:
       serviceAccountName: cp-rest-proxy
       automountServiceAccountToken: false
@@ -91,6 +91,10 @@ spec:
               fieldPath: status.podIP
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8082

@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "875f7dce97459339a60e4194cdb13ad9"
+        cpgen.dev/config-checksum: "83d0ae5cf48628d78ebaa799eeed135b"
     spec:
       serviceAccountName: cp-schema-registry
       automountServiceAccountToken: false
@@ -91,6 +91,10 @@ spec:
               fieldPath: status.podIP
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8081

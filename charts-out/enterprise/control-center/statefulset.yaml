@@ -38,7 +38,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: control-center
-        cpgen.dev/config-checksum: "0ce63cb21749c562c5555210d44c4009"
+        cpgen.dev/config-checksum: "2f36468843befec54255f2883ec72b47"
     spec:
       serviceAccountName: orders-control-center
       automountServiceAccountToken: false
@@ -114,6 +114,10 @@ spec:
           value: "-XX:+ExitOnOutOfMemoryError"
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: http
           containerPort: 9021

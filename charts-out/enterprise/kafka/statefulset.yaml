@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "8ab91118b456287500d4c5e1d2e3ae77"
+        cpgen.dev/config-checksum: a36f9a2b13a86cdfeb1bfebec8b04764
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -104,6 +104,10 @@ spec:
           value: "9092"
         - name: CPGEN_HOLD_SECONDS
           value: "180"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: replication
           containerPort: 9091

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ed420d903a7fff0b08557b5f56e489c6
+        cpgen.dev/config-checksum: d44c45ced82579ceccc58d95f8306764
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -94,6 +94,10 @@ spec:
           value: "9990"
         - name: CPGEN_JOLOKIA_PORT
           value: "7777"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: controller
           containerPort: 9093
@@ -122,6 +126,12 @@ spec:
           periodSeconds: 15
           timeoutSeconds: 5
           failureThreshold: 6
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - bash
+              - /etc/cpgen/live/stop.sh
         resources:
           requests:
             cpu: "250m"

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: bb227b7503b23aa9a9e943d48484a860
+        cpgen.dev/config-checksum: "229e9bc8734ed9a2eece662060512a63"
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false
@@ -85,6 +85,10 @@ spec:
           value: "9092"
         - name: CPGEN_HOLD_SECONDS
           value: "180"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: replication
           containerPort: 9091

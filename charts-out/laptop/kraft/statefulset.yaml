@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: bb81e7161b1cf763c9be6509f964bc01
+        cpgen.dev/config-checksum: "0ebbc6876ff9adace5b02d9486a9dd1a"
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false
@@ -75,6 +75,10 @@ spec:
           value: "9990"
         - name: CPGEN_JOLOKIA_PORT
           value: "7777"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: controller
           containerPort: 9093
@@ -103,6 +107,12 @@ spec:
           periodSeconds: 15
           timeoutSeconds: 5
           failureThreshold: 6
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - bash
+              - /etc/cpgen/live/stop.sh
         resources:
           requests:
             cpu: "50m"

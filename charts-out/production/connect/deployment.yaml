@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4265925d4ea468d690be96ac3d2a767f"
+        cpgen.dev/config-checksum: a30d0e87dc65126ce8b6ffa93dc1fb37
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -97,6 +97,10 @@ spec:
               fieldPath: status.podIP
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8083

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "15a2f1a2766c73f7597ce1a765935a86"
+        cpgen.dev/config-checksum: a2a55de810fb66c06f0c71f19874bf2a
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -104,6 +104,10 @@ spec:
           value: "9092"
         - name: CPGEN_HOLD_SECONDS
           value: "180"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: replication
           containerPort: 9091

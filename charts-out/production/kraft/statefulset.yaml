@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: fc0e451b525f6100ea213ee518718f07
+        cpgen.dev/config-checksum: "5f79d33732b93f6235fdd446fb1dadb6"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -94,6 +94,10 @@ spec:
           value: "9990"
         - name: CPGEN_JOLOKIA_PORT
           value: "7777"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: controller
           containerPort: 9093
@@ -122,6 +126,12 @@ spec:
           periodSeconds: 15
           timeoutSeconds: 5
           failureThreshold: 6
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - bash
+              - /etc/cpgen/live/stop.sh
         resources:
           requests:
             cpu: "250m"

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: a2227d992fe5a8d85ca603d0f99fbd5c
+        cpgen.dev/config-checksum: a560ed6510f5650a8009bb2a89f518f0
     spec:
       serviceAccountName: tweets-connect
       automountServiceAccountToken: false
@@ -75,6 +75,10 @@ spec:
               fieldPath: status.podIP
         - name: CPGEN_WAIT_BROKERS
           value: "1"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8083

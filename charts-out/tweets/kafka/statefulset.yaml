@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9f232e913ffee68f0f1ed409ae96850e"
+        cpgen.dev/config-checksum: "1afe884247c407681795977d599bc0ea"
     spec:
       serviceAccountName: tweets-kafka
       automountServiceAccountToken: false
@@ -86,6 +86,10 @@ spec:
           value: "9092"
         - name: CPGEN_HOLD_SECONDS
           value: "180"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: replication
           containerPort: 9091

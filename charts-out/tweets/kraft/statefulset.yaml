@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "31880a2f2913d13f66a42280a984c5bd"
+        cpgen.dev/config-checksum: "50abe058501fa47483370a233d048aca"
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false
@@ -76,6 +76,10 @@ spec:
           value: "9990"
         - name: CPGEN_JOLOKIA_PORT
           value: "7777"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: controller
           containerPort: 9093
@@ -104,6 +108,12 @@ spec:
           periodSeconds: 15
           timeoutSeconds: 5
           failureThreshold: 6
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - bash
+              - /etc/cpgen/live/stop.sh
         resources:
           requests:
             cpu: "50m"

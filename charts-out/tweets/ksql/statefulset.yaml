@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: c0813b1c6006948e87017def0076a934
+        cpgen.dev/config-checksum: "31eb135d70731e80405224a9ca991749"
     spec:
       serviceAccountName: tweets-ksql
       automountServiceAccountToken: false
@@ -77,6 +77,10 @@ spec:
           value: "1"
         - name: CPGEN_QUERIES_PORT
           value: "9404"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: metrics
           containerPort: 9404

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "0f18c45e706014765bbda42ae9ded522"
+        cpgen.dev/config-checksum: ac97dc9a792544f87f7f3a86b1e2a59f
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -97,6 +97,10 @@ spec:
               fieldPath: status.podIP
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8083

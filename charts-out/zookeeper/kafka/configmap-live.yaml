@@ -25,38 +25,58 @@ data:
     orders-kafka-2.orders-kafka-headless.streaming.svc.cluster.local:9091
   ready.sh: |
     #!/usr/bin/env bash
-    # Ready: this broker runs and no broker that can be reached has under-replicated partitions. Once that was so, only the
-    # port counts until the process restarts; otherwise one bad broker would take all the others out of service. The port is
-    # all that counts where the image has no Jolokia.
+    # Ready: this broker runs and no broker that can be reached has under-replicated partitions. If another broker is dead or
+    # removed, that never happens: then it is enough that its own replicas have been in sync for 30 seconds. Once it was Ready,
+    # only the port counts until the process restarts; otherwise one bad broker would take all the others out of service. The
+    # port is all that counts where the image has no Jolokia.
     set -u
     . /etc/cpgen/live/gate.sh
     latch=/tmp/ready.latch
     read -ra process </proc/1/stat
     started=${process[21]} # the latch belongs to this process: /tmp may outlive it
 
+    # pass: ends the probe, and saves the properties that node.sh can fall back to. A full disk does not fail it.
+    pass() {
+      local good=/tmp/log-dir/cpgen-last-good-v1.properties
+      echo "$started" >$latch
+      { cp /tmp/static.properties $good.new && mv $good.new $good || rm -f $good $good.new; } 2>/dev/null
+      exit 0
+    }
+
+    if [ -d /tmp/fallback ]; then
+      echo "this broker runs with its previous properties, because the new ones failed: see kubectl logs --previous"
+      exit 1
+    fi
     is_open 127.0.0.1 "$CPGEN_READY_PORT" || exit 1
     [ -e /tmp/without-jolokia ] && exit 0
     [ "$(cat $latch 2>/dev/null)" = "$started" ] && exit 0
+    IFS=. read -r uptime _ </proc/uptime
     if [ -n "${CPGEN_GATE_SECONDS:-}" ]; then
-      read -r uptime _ </proc/uptime
-      [ $((${uptime%.*} - started / 100)) -ge "$CPGEN_GATE_SECONDS" ] && echo "$started" >$latch && exit 0
+      [ $((uptime - started / 100)) -ge "$CPGEN_GATE_SECONDS" ] && pass
     fi
     state=$(value 127.0.0.1 kafka.server:type=KafkaServer,name=BrokerState)
     [ "$state" = 3 ] || { echo "broker state is ${state:-unknown}, not 3 (running)"; exit 1; }
     # To wait for a broker that is down would block the roll that may bring it back.
     open=$(reasons | while read -r reason; do [[ $reason == *": down" ]] || echo "$reason"; done)
-    [ -z "$open" ] || { echo "$open"; exit 1; }
-    echo "$started" >$latch
+    if [ -n "$open" ]; then
+      since=/tmp/in-sync-since.$started
+      is_in_sync || { rm -f "$since"; echo "$open"; exit 1; }
+      [ -s "$since" ] || echo "$uptime" >"$since"
+      [ $((uptime - $(<"$since"))) -ge 30 ] || { echo "$open"; exit 1; }
+    fi
+    pass
   gate.sh: |
     # What the readiness of a broker and its farewell share: how the brokers are.
     . /etc/cpgen/config/functions.sh
     . /etc/cpgen/live/jolokia.sh
 
     # verdict HOST PORT: prints why the broker there is a reason to wait; nothing where it is not. One that starts answers
-    # before it takes connections.
+    # before it takes connections, and one that shuts down still takes them.
     verdict() {
-      local partitions
+      local partitions state
       if ! is_open "$1" "$2"; then
+        echo "$1: down"
+      elif state=$(value "$1" kafka.server:type=KafkaServer,name=BrokerState) && [ "$state" != 3 ]; then
         echo "$1: down"
       elif partitions=$(value "$1" kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions); then
         [ "$partitions" = 0 ] || echo "$1: $partitions under-replicated partitions"
@@ -70,6 +90,18 @@ data:
       local peer
       while read -r peer; do verdict "${peer%:*}" "${peer##*:}" & done </etc/cpgen/live/brokers
       wait
+    }
+
+    # is_in_sync: whether this broker has replicas, and each of them leads or has all that its leader has committed.
+    is_in_sync() {
+      local all led piece following=0
+      all=$(value 127.0.0.1 kafka.server:type=ReplicaManager,name=PartitionCount) &&
+        led=$(value 127.0.0.1 kafka.server:type=ReplicaManager,name=LeaderCount) || return 1
+      while read -r piece; do
+        [ "$piece" != '"Value":0' ] || following=$((following + 1))
+      done < <(answer 127.0.0.1 'kafka.server:type=FetcherLagMetrics,name=ConsumerLag,clientId=ReplicaFetcherThread-*,*' |
+        tr '{}' '[\n*]')
+      ((all > 0 && led + following >= all))
     }
   jolokia.sh: |
     # answer HOST MBEAN [ATTRIBUTE]: prints what the process there replies, as JSON.
@@ -91,6 +123,9 @@ data:
     # Before this broker stops: waits while another one is down or catches up, so that two are never away at once, whoever
     # stops them. Up to Kubernetes 1.36 a StatefulSet replaces the next pod whatever state the others are in. A broker that
     # serves nobody itself does not wait, and none waits for longer than CPGEN_HOLD_SECONDS.
+    #
+    # Pools roll side by side, so that their nodes get here at the same moment. They take turns by the clock, and wait for up to
+    # CPGEN_POOL_HOLD_SECONDS while the cluster depends on them. /tmp/hold says why a node waits, and /tmp/stop ends the wait.
     set -u
     . /etc/cpgen/live/gate.sh
 
@@ -103,15 +138,51 @@ data:
       done < <(cat /etc/cpgen/live/{controllers,zookeeper,brokers} 2>/dev/null)
     }
 
+    # obstacles: prints why this node should not stop now.
+    obstacles() {
+      local reason
+      # The replicas of a disk that this broker has lost come back with a new one, and not by waiting.
+      reasons | while read -r reason; do
+        if [ "${offline:-0}" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
+      done
+      [ ! -f /etc/cpgen/live/members ] || absent_members is_voting
+    }
+
+    # is_needed: whether the cluster depends on this node. One that is out of sync itself may be the fault.
+    is_needed() {
+      [[ $held == *"not in the quorum"* ]] || { [[ $held == *under-replicated* ]] && is_in_sync; }
+    }
+
+    # is_turn: whether only this pool may stop a node now. A turn lasts 15 seconds, of which the last 9 are for the others to see
+    # that the node goes.
+    is_turn() {
+      local now
+      printf -v now '%(%s)T' -1
+      ((turns <= 1 || now / 15 % turns == turn && now % 15 < 6 && SECONDS - asked < 6))
+    }
+
     is_open 127.0.0.1 "$CPGEN_READY_PORT" || exit 0
     [ -e /tmp/without-jolokia ] && exit 0
+    [ ! -f /etc/cpgen/live/members ] || . /etc/cpgen/live/majority.sh
+    turn=0 turns=1 quiet=0
+    [ ! -f /etc/cpgen/live/turn ] || read -r turn turns quiet </etc/cpgen/live/turn
     offline=$(value 127.0.0.1 kafka.log:type=LogManager,name=OfflineLogDirectoryCount)
-    while [ "$SECONDS" -lt "$CPGEN_HOLD_SECONDS" ]; do
-      # The replicas of a disk that this broker has lost come back with a new one, and not by waiting.
-      held=$(reasons | while read -r reason; do
-        if [ "${offline:-0}" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
-      done)
-      [ -z "$held" ] && exit 0
-      is_last && exit 0
+    limit=$((${CPGEN_POOL_HOLD_SECONDS:-0} + CPGEN_HOLD_SECONDS))
+    # Since when nothing has been in the way, and when this node was last needed.
+    healthy=0 needed=0
+    while [ "$SECONDS" -lt "$limit" ] && [ ! -e /tmp/stop ]; do
+      asked=$SECONDS
+      held=$(obstacles)
+      if [ -n "$held" ]; then
+        is_last && exit 0
+        healthy=$SECONDS
+      fi
+      if [ -z "$held" ] || { [ -n "${CPGEN_POOL_HOLD_SECONDS:-}" ] && is_needed; }; then
+        needed=$SECONDS
+      fi
+      if { [ -z "$held" ] && ((SECONDS - healthy >= quiet)); } || ((SECONDS - needed >= CPGEN_HOLD_SECONDS)); then
+        is_turn && exit 0
+      fi
+      echo "${held:-waiting for the turn of this pool}" >/tmp/hold
       sleep 2
     done

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "91303b21427f2612dac26acfc147ad53"
+        cpgen.dev/config-checksum: bd73f6564bf76e030ebc8fb208d5f24a
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -102,6 +102,10 @@ spec:
           value: "9092"
         - name: CPGEN_HOLD_SECONDS
           value: "180"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: replication
           containerPort: 9091

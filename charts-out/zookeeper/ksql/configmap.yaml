@@ -77,6 +77,27 @@ data:
       done
     }
 
+    # keep_config ARGUMENT...: lets a pod restart with the configuration that it was created for. A ConfigMap changes under all
+    # its pods at once, so that a bad setting would also stop those that a rolling update has not reached.
+    keep_config() {
+      local kept=/tmp/config file text
+      [ "$config" != "$kept" ] || return 0
+      if [ "$(cat "$config/checksum" 2>/dev/null)" != "$CPGEN_CONFIG_CHECKSUM" ]; then
+        [ -d "$kept" ] || return 0
+        echo "the ConfigMap has changed: this pod starts with its own configuration in $kept"
+        exec bash "$kept/start.sh" "$@"
+      fi
+      [ ! -d "$kept" ] || return 0
+      mkdir -p "$kept.new"
+      for file in "$config"/*; do
+        IFS= read -rd '' text <"$file" || true
+        printf %s "${text//"$config"/$kept}" >"$kept.new/${file##*/}"
+      done
+      [ "$(<"$config/checksum")" != "$CPGEN_CONFIG_CHECKSUM" ] || mv "$kept.new" "$kept"
+    }
+
+    [[ $0 != */start.sh || -z ${CPGEN_CONFIG_CHECKSUM:-} ]] || keep_config "$@"
+
     # The id of this Kafka node.
     if [ -n "${CPGEN_FIRST_ID:-}" ]; then
       numbers CPGEN_FIRST_ID ordinal
@@ -95,7 +116,8 @@ data:
       [[ $reply == *"Mode: "* ]]
     }
 
-    # await COUNT FILE CHECK: returns when COUNT of the HOST:PORT lines in FILE pass CHECK.
+    # await COUNT FILE CHECK [SCRIPT]: returns when COUNT of the HOST:PORT lines in FILE pass CHECK. One fewer is enough if
+    # SCRIPT, which gets the seconds so far, succeeds.
     await() {
       local address passed said=
       while :; do
@@ -104,15 +126,17 @@ data:
           "$3" "${address%:*}" "${address##*:}" && passed=$((passed + 1))
         done <"$2"
         [ "$passed" -ge "$1" ] && return
+        [[ $passed -gt 0 && $((passed + 1)) == "$1" && -f ${4:-} ]] && bash "$4" "$SECONDS" && return
         [ "$said" = "$passed" ] || echo "waiting: $passed of at least $1 are there ($2)"
         said=$passed
         sleep 2
       done
     }
 
-    # await_brokers: returns when enough brokers take connections to hold the replicas of internal topics.
+    # await_brokers: returns when enough brokers take connections to hold the replicas of internal topics, or to serve
+    # those that exist.
     await_brokers() {
-      await "$CPGEN_WAIT_BROKERS" "$live/brokers" is_open
+      await "$CPGEN_WAIT_BROKERS" "$live/brokers" is_open "$live/degraded.sh"
     }
 
     # pod_properties FILE: prints FILE with what only this pod knows in the place of {pod}, {podIP}, {hostIP}, {zone}, {id},
@@ -253,3 +277,4 @@ data:
       fi
       export "$name=$options"
     }
+  checksum: "1d007afd843097c59ad6ea6229aa81aa"

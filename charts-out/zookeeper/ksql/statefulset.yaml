@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "24107c2425d5a4e008c41dc94de508ea"
+        cpgen.dev/config-checksum: "1d007afd843097c59ad6ea6229aa81aa"
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false
@@ -97,6 +97,10 @@ spec:
           value: "9404"
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8088

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: a910e563dbd605d6d6e991b7fa08f3a6
+        cpgen.dev/config-checksum: "3be5172492a15552969014205f67fd65"
     spec:
       serviceAccountName: orders-rest-proxy
       automountServiceAccountToken: false
@@ -92,6 +92,10 @@ spec:
               fieldPath: status.podIP
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8082

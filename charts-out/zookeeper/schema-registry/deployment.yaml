@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: a903036633a410ffebea62d026a52271
+        cpgen.dev/config-checksum: fd7c1e087ec996b6da829c3f600709da
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false
@@ -92,6 +92,10 @@ spec:
               fieldPath: status.podIP
         - name: CPGEN_WAIT_BROKERS
           value: "3"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: rest
           containerPort: 8081

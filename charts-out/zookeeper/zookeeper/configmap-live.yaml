@@ -13,9 +13,66 @@ metadata:
     app.kubernetes.io/managed-by: cpgen
   annotations:
     cpgen.dev/reload: live
+    kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
+  members: |
+    orders-zookeeper-0.orders-zookeeper-headless.streaming.svc.cluster.local:2181
+    orders-zookeeper-1.orders-zookeeper-headless.streaming.svc.cluster.local:2181
+    orders-zookeeper-2.orders-zookeeper-headless.streaming.svc.cluster.local:2181
+  hold-seconds: |
+    60
   ready.sh: |
     #!/usr/bin/env bash
     # Ready: this server belongs to a quorum. One that has lost it says that it is not serving requests.
     reply=$(timeout 3 bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181 && echo srvr >&3 && cat <&3' 2>/dev/null)
     [[ $reply == *"Mode: "* ]]
+  stop.sh: |
+    #!/usr/bin/env bash
+    # Before this server stops: waits until the others are a majority that serves.
+    set -u
+    . /etc/cpgen/config/functions.sh
+    . /etc/cpgen/live/majority.sh
+
+    hold 2181 is_serving
+  majority.sh: |
+    # Whether a quorum can do without this member. /etc/cpgen/live/members lists all of them.
+
+    # absent_members CHECK: prints the other members that fail CHECK HOST PORT, unless those that pass are a majority, or all
+    # that there are.
+    absent_members() {
+      local peer others=0 absent=()
+      while read -r peer; do
+        [[ $peer != "$HOSTNAME".* ]] || continue
+        others=$((others + 1))
+        "$1" "${peer%:*}" "${peer##*:}" || absent+=("${peer%:*}: not in the quorum")
+      done </etc/cpgen/live/members
+      ((${#absent[@]} == 0 || others - ${#absent[@]} > (others + 1) / 2)) || printf '%s\n' "${absent[@]}"
+    }
+
+    # is_voting HOST PORT: whether the controller there knows a leader, and has the metadata that this one has.
+    is_voting() {
+      local own theirs leader end=kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0
+      is_open "$1" "$2" || return 1
+      [[ -n ${CPGEN_JOLOKIA_PORT:-} && ! -e /tmp/without-jolokia ]] || return 0
+      own=$(value 127.0.0.1 "$end") || own=0
+      leader=$(value "$1" kafka.server:type=raft-metrics current-leader) && theirs=$(value "$1" "$end") &&
+        ((leader >= 0 && theirs >= own))
+    }
+
+    # is_alone: whether all other members are gone, as when the namespace is deleted.
+    is_alone() {
+      local peer
+      while read -r peer; do
+        [[ $peer == "$HOSTNAME".* ]] || ! is_open "${peer%:*}" "${peer##*:}" || return 1
+      done </etc/cpgen/live/members
+    }
+
+    # hold PORT CHECK: waits until the quorum can do without this member. One whose PORT is closed does not wait.
+    hold() {
+      local limit
+      is_open 127.0.0.1 "$1" || return 0
+      read -r limit </etc/cpgen/live/hold-seconds
+      while [ "$SECONDS" -lt "$limit" ] && [ -n "$(absent_members "$2")" ] && ! is_alone; do
+        sleep 2
+      done
+    }

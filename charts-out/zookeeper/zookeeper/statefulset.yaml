@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: zookeeper
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: a4efc3ce4fca55499a87c14b268b3485
+        cpgen.dev/config-checksum: be6847ca1257bcd7c439c417aa433cbc
     spec:
       serviceAccountName: orders-zookeeper
       automountServiceAccountToken: false
@@ -88,6 +88,10 @@ spec:
           value: "-XX:+ExitOnOutOfMemoryError"
         - name: CPGEN_EXPORTER_PORT
           value: "9404"
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
         ports:
         - name: client
           containerPort: 2181
@@ -121,6 +125,12 @@ spec:
           periodSeconds: 15
           timeoutSeconds: 5
           failureThreshold: 6
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - bash
+              - /etc/cpgen/live/stop.sh
         resources:
           requests:
             cpu: "250m"

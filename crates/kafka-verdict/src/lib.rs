@@ -1,6 +1,8 @@
 #![doc = include_str!("../README.md")]
 
 pub mod change;
+#[doc(hidden)]
+pub mod dialect;
 mod judge;
 pub mod lint;
 mod platform;

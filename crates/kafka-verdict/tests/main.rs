@@ -7,3 +7,7 @@ mod registry;
 mod right;
 mod rules;
 mod schema;
+mod units;
+
+// For the modules that `units` takes from the library.
+use kafka_verdict::sql;

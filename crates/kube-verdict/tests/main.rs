@@ -5,5 +5,6 @@ mod diff;
 mod exceptions;
 mod references;
 mod rules;
+mod units;
 mod validation;
 mod yaml;

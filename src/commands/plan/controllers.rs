@@ -5,6 +5,7 @@ use kube_verdict::source::{Finding, Findings};
 use super::{Stage, Start, claims, in_namespace, write};
 use crate::cli::PlanControllers;
 use crate::commands::{Failure, Output, input};
+use crate::model::component::kraft;
 
 /// Runs `cpgen plan controllers`.
 pub fn run(args: &PlanControllers, output: &mut Output) -> Result<(), Failure> {
@@ -12,13 +13,23 @@ pub fn run(args: &PlanControllers, output: &mut Output) -> Result<(), Failure> {
     let mut findings = Findings::default();
     let tree = input::tree(&start.input, &mut findings)?;
     let platform = input::platform(&tree, &start.input, &start.exceptions, &mut findings)?;
-    let Some(controllers) = platform.instances.iter().find(|one| one.folder == "kraft") else {
+    let pool = platform.cluster.controller_pools().next();
+    let instance = pool.and_then(|pool| platform.instances.iter().find(|one| one.name == pool.stateful_set));
+    let Some(controllers) = instance else {
         let sentence = "these values render no KRaft controllers";
         let fix = "name the values of the platform that has them";
         findings.push(Finding::error("cannot-join", "kraft", sentence, fix));
         return Err(findings.into());
     };
-    let (now, wanted) = (controllers.replicas, args.replicas.unwrap_or(controllers.replicas));
+    let now = platform.cluster.controllers().count() as u32;
+    let wanted = args.replicas.unwrap_or(now);
+    if wanted != now && controllers.component != kraft::COMPONENT.name {
+        return Err(Failure::Usage(
+            "nodes of `kafka` are the controllers, so their number follows its `replicas`; without --replicas, this command \
+             makes the quorum dynamic, and new nodes then join by themselves"
+                .to_owned(),
+        ));
+    }
     if wanted <= now / 2 {
         let least = now / 2 + 1;
         return Err(Failure::Usage(format!(
@@ -44,7 +55,7 @@ const ABOUT: &str = "\
 Apply one stage after another. Each folder has the manifests of the whole platform, and a page with the commands. Clients go on \
 working all the time.
 
-Afterwards, write `kraft.quorum: dynamic` and the new `kraft.replicas` to your values. `cpgen render` then gives what runs.";
+Afterwards, write `kraft.quorum: dynamic` and any new `kraft.replicas` to your values. `cpgen render` then gives what runs.";
 
 /// Makes a static quorum dynamic.
 fn conversion() -> Vec<Stage> {

@@ -3,7 +3,7 @@
 use kafka_verdict::property::Server;
 use kube_verdict::source::Findings;
 
-use super::derived::{RestServer, refuse_state};
+use super::derived::{RestServer, SCHEMAS_TOPIC, refuse_state};
 use super::{Component, License};
 use crate::model::part::expose::Expose;
 use crate::model::part::format::Replicas;
@@ -58,7 +58,7 @@ const DERIVED: &[(&str, &str)] = &[
 
 fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     let own = &context.values.schema_registry;
-    let topic = own.config.get("kafkastore.topic").map_or("_schemas", String::as_str);
+    let topic = own.config.get("kafkastore.topic").map_or(SCHEMAS_TOPIC, String::as_str);
     if own.enabled {
         refuse_state(context, COMPONENT.title, topic, findings);
     }

@@ -5,7 +5,7 @@ use kube_verdict::source::Findings;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::derived::{refuse_derived, statefulset_strategy};
+use super::derived::{hold_for_quorum, refuse_derived, statefulset_strategy};
 use super::{Component, License};
 use crate::model::part::disk::Disk;
 use crate::model::part::format::{Replicas, Seconds};
@@ -123,6 +123,8 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     config.text(plan.java.log4j_file(), plan.java.log4j(&workload.logging));
     let mut live = Files::default();
     live.file("ready.sh", "zookeeper/ready.sh");
+    let servers = context.facts.ensemble.as_ref().map(|ensemble| ensemble.hosts.as_slice());
+    hold_for_quorum(&mut instance, &mut live, servers.unwrap_or_default());
     for (at, disk) in disks(context).iter().zip([&own.storage.data, &own.storage.log]) {
         instance.storage.disk(at.claim, at.mount, disk);
     }

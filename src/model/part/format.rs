@@ -173,6 +173,11 @@ pub fn replicas(text: &str) -> Result<(), FormatError> {
     whole(text, 1, 1000, "a number of replicas")
 }
 
+/// Checks `kafka.replicas`, which may be 0 if pools have the brokers.
+pub(crate) fn replicas_beside_pools(text: &str) -> Result<(), FormatError> {
+    if text == "0" { Ok(()) } else { replicas(text) }
+}
+
 /// A duration in whole seconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 pub struct Seconds(#[schemars(range(min = 0, max = 86400))] pub u32);

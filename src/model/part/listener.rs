@@ -6,6 +6,9 @@ use super::format::{Namespace, NodePort, Port};
 use super::sasl::Authentication;
 use super::tls::ListenerTls;
 
+/// The port of the controllers' listener.
+pub(crate) const CONTROLLER_PORT: u32 = 9093;
+
 /// A listener: a port on which brokers accept connections.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
@@ -31,6 +34,16 @@ impl Listener {
     /// The `security.protocol` of clients.
     pub fn protocol(&self) -> &'static str {
         protocol(self.tls.is_some(), self.authentication.is_some())
+    }
+
+    /// Its entry in `listener.security.protocol.map`, under the name that Kafka has for it.
+    pub(crate) fn mapped(&self, name: &str) -> String {
+        format!("{name}:{}", self.protocol())
+    }
+
+    /// The listener of controllers.
+    pub(crate) fn of_controllers() -> Listener {
+        Listener::on(CONTROLLER_PORT)
     }
 
     /// A listener on `port` that only pods in the cluster can reach.

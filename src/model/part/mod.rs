@@ -12,6 +12,7 @@ pub mod placement;
 pub mod probe;
 pub mod quantity;
 pub mod resources;
+pub mod role;
 pub mod sasl;
 pub mod secret;
 pub mod security;

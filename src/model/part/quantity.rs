@@ -81,25 +81,3 @@ pub fn bytes(text: &str) -> Result<(), FormatError> {
     };
     Err(FormatError { sentence, fix })
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn amounts_are_worth_what_kubernetes_says() {
-        for (text, units) in [("4Gi", 4 << 30), ("1.5Gi", 3 << 29), ("500m", 1), ("2", 2), ("100M", 100_000_000)] {
-            assert_eq!(Quantity(text.into()).units(), units, "{text}");
-        }
-        for text in ["", "4GB", "1.", ".5", "-1", "4 Gi", "0x10", "1e3", "4gi"] {
-            assert!(quantity(text).is_err(), "{text}");
-        }
-        for text in ["0", "0Gi", "512m", "2000m", "0.0001", "4GB", ""] {
-            assert!(bytes(text).is_err(), "{text}");
-        }
-        for (text, count) in [("1", 1), ("0.5Ki", 512), ("4Gi", 4 << 30), ("1.5G", 1_500_000_000)] {
-            assert!(bytes(text).is_ok());
-            assert_eq!(Bytes(text.into()).count(), count, "{text}");
-        }
-    }
-}

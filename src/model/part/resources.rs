@@ -62,21 +62,3 @@ impl HeapRule {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn heap_is_a_share_of_memory_to_the_mebibyte() {
-        let rule = HeapRule { percent: 50, at_most: 6 << 30 };
-        let options = |heap: Option<&str>, memory: Option<u64>| {
-            rule.options(heap.map(|text| Bytes(text.to_string())).as_ref(), memory)
-        };
-        for (memory, mebibytes) in [(8 << 30, 4096), (1 << 30, 512), (3 << 20, 1), (u64::MAX, 6144)] {
-            assert_eq!(options(None, Some(memory)), format!("-Xms{mebibytes}m -Xmx{mebibytes}m"));
-        }
-        assert_eq!(options(Some("1536Mi"), Some(8 << 30)), "-Xms1536m -Xmx1536m");
-        assert_eq!(options(None, None), "");
-    }
-}

@@ -1,8 +1,9 @@
 use std::collections::BTreeSet;
 
+use indexmap::IndexMap;
 use serde_json::{Map, Value, json};
 
-use super::{Component, Context, Instance, METRICS, PLATFORM_LABEL};
+use super::{Component, Context, Instance, METRICS, PLATFORM_LABEL, TemplateObject};
 
 /// Adds the NetworkPolicy of an instance, if its settings ask for one.
 pub fn protect(context: &Context, component: &Component, instance: &mut Instance) {
@@ -12,20 +13,37 @@ pub fn protect(context: &Context, component: &Component, instance: &mut Instance
     if !settings.enabled || serves_others && settings.from.is_empty() {
         return;
     }
+    let mut rules = vec![clients_rule(context, component.clients, &settings.from)];
+    rules.extend(open_rule([&*instance]));
+    instance.objects.push(policy(instance, &instance.selector, rules));
+}
+
+/// Returns the rule that admits `from` and these components of the platform, or all of them if the list is empty.
+pub fn clients_rule(context: &Context, components: &[&str], from: &[Value]) -> Value {
     let mut own = json!({ "matchLabels": { PLATFORM_LABEL: context.values.name.0 } });
-    if !component.clients.is_empty() {
-        own["matchExpressions"] =
-            json!([{ "key": "app.kubernetes.io/name", "operator": "In", "values": component.clients }]);
+    if !components.is_empty() {
+        own["matchExpressions"] = json!([{ "key": "app.kubernetes.io/name", "operator": "In", "values": components }]);
     }
-    let mut from = vec![json!({ "podSelector": own })];
-    from.extend(settings.from.clone());
-    let mut rules = vec![json!({ "from": from })];
-    let metrics = instance.ports.iter().filter(|port| port.name == METRICS).map(|port| port.port);
-    let open: BTreeSet<u32> = instance.exposed.iter().copied().chain(metrics).collect();
-    if !open.is_empty() {
-        let ports: Vec<Value> = open.into_iter().map(|port| json!({ "port": port })).collect();
-        rules.push(json!({ "ports": ports }));
-    }
-    let fields = Map::from_iter([("ingress".to_string(), json!(rules))]);
-    instance.objects.push(instance.object("networkpolicy.yaml", fields));
+    json!({ "from": ([&[json!({ "podSelector": own })], from].concat()) })
+}
+
+/// Returns the rule that admits everybody to metrics and exposed ports. `None` if there are none.
+pub fn open_rule<'i>(instances: impl IntoIterator<Item = &'i Instance>) -> Option<Value> {
+    let open = instances.into_iter().flat_map(|instance| {
+        let metrics = instance.ports.iter().filter(|port| port.name == METRICS).map(|port| port.port);
+        instance.exposed.iter().copied().chain(metrics)
+    });
+    let open: BTreeSet<u32> = open.collect();
+    (!open.is_empty()).then(|| json!({ "ports": ports(open) }))
+}
+
+/// Returns the `ports` of a rule.
+pub fn ports(numbers: BTreeSet<u32>) -> Value {
+    numbers.into_iter().map(|port| json!({ "port": port })).collect()
+}
+
+/// Returns a NetworkPolicy with the name of an instance.
+pub fn policy(instance: &Instance, selector: &IndexMap<String, String>, rules: Vec<Value>) -> TemplateObject {
+    let fields = [("selector".to_string(), json!(selector)), ("ingress".to_string(), json!(rules))];
+    instance.object("networkpolicy.yaml", Map::from_iter(fields))
 }

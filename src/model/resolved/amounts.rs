@@ -60,7 +60,8 @@ fn is_lowered(context: &Context, property: &str) -> bool {
 /// Reports a replication factor above the number of brokers. Kafka would never create such a topic, or never accept a
 /// write.
 pub fn check_replication(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
-    let Some(kafka) = &context.facts.kafka else { return };
+    // Values without a broker have an error of their own.
+    let Some(kafka) = context.facts.kafka.as_ref().filter(|kafka| kafka.brokers > 0) else { return };
     let needed = brokers_needed(&plan.workload.config).filter(|(_, needed)| *needed > kafka.brokers);
     for (property, needed) in needed.filter(|(property, _)| !is_lowered(context, property)) {
         let path = [&plan.section[..], &["config", property]].concat();

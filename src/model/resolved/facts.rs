@@ -1,6 +1,6 @@
 use serde::Serialize;
 
-use super::{HttpServer, Identity, Properties, Security};
+use super::{Cluster, HttpServer, Identity, Properties, Security};
 use crate::model::part::secret::SecretKey;
 use crate::model::part::sql::Statement;
 use crate::model::section::Metadata;
@@ -10,6 +10,8 @@ use crate::model::section::Metadata;
 pub struct Facts {
     /// Where Kafka keeps its metadata.
     pub metadata: Metadata,
+    /// The platform's own Kafka nodes.
+    pub cluster: Cluster,
     /// The ZooKeeper ensemble, if the metadata is there or comes from there.
     pub ensemble: Option<Ensemble>,
     /// The KRaft controllers, if the metadata is there or goes there.
@@ -96,7 +98,7 @@ impl Kafka {
 
     /// The `min.insync.replicas` of internal topics: one less, so that one broker may be down, but at least 1.
     pub fn min_isr(&self) -> u32 {
-        (self.replication() - 1).max(1)
+        self.replication().max(2) - 1
     }
 
     /// The number of [`Kafka::hosts`] that must accept connections before internal topics can be created with

@@ -1,4 +1,5 @@
 use indexmap::IndexMap;
+use kafka_verdict::dialect::cpgen as dialect;
 use kube_verdict::source::Findings;
 use kube_verdict::yaml;
 use serde::Serialize;
@@ -12,6 +13,8 @@ use crate::model::part::logging::LogFormat;
 use crate::model::part::secret::SecretKey;
 use crate::model::part::workload::{NetworkPolicySettings, PodManagement, Workload};
 use crate::model::section::NamingStyle;
+
+type Selector = IndexMap<String, String>;
 
 /// A StatefulSet, Deployment or Job with all objects that belong to it. In templates it is called `workload`. Fields without
 /// documentation are named after the Kubernetes field that a template fills with them.
@@ -212,30 +215,51 @@ impl Instance {
     /// Adds the objects of every component: ServiceAccount, client Service, PodDisruptionBudget, the workload itself
     /// (`template`), and the headless Service of a StatefulSet.
     pub fn add_objects(&mut self, plan: &InstancePlan, template: &'static str) {
-        let workload = plan.workload;
+        let selector = self.selector.clone();
+        let ports: Vec<NamedPort> = self.ports.iter().chain(&self.ports_of_sidecars).cloned().collect();
+        self.add_service_account(plan.workload);
+        self.add_client_service(plan.workload, &selector, &ports);
+        if template == naming::STATEFUL_SET {
+            self.add_headless_service(&selector, &ports);
+        }
+        self.add_budget(plan.workload, &selector, self.replicas);
+        self.objects.push(self.object(template, Map::new()));
+    }
+
+    pub(crate) fn add_service_account(&mut self, workload: &Workload) {
         if workload.service_account.name.is_empty() {
             let annotations = self.annotated(&workload.service_account.annotations);
-            let object = TemplateObject { annotations, ..self.object("serviceaccount.yaml", Map::new()) };
-            self.objects.push(object);
+            self.objects.push(TemplateObject { annotations, ..self.object("serviceaccount.yaml", Map::new()) });
         }
-        let all = self.ports.iter().chain(&self.ports_of_sidecars);
-        let ports: Vec<_> = all.map(|port| service::port(self, port)).collect();
+    }
+
+    pub(crate) fn add_client_service(&mut self, workload: &Workload, selector: &Selector, ports: &[NamedPort]) {
         // The API server refuses a Service without ports unless it is headless.
         if !ports.is_empty() {
-            let mut client = self.object("service.yaml", service::fields("ClusterIP", &self.selector, ports.clone()));
+            let mut client = self.object("service.yaml", self.service_fields(selector, ports));
             client.labels.extend(workload.service.labels.clone());
             client.annotations = self.annotated(&workload.service.annotations);
             self.objects.push(client);
         }
-        if template == naming::STATEFUL_SET {
-            let mut fields = service::fields("ClusterIP", &self.selector, ports);
-            fields.insert("publishNotReadyAddresses".into(), true.into());
-            let name = self.headless_service.clone();
-            self.objects.push(TemplateObject { name, ..self.object("service-headless.yaml", fields) });
-        }
-        if workload.disruption_budget.enabled && self.replicas > 1 {
+    }
+
+    pub(crate) fn add_headless_service(&mut self, selector: &Selector, ports: &[NamedPort]) {
+        let mut fields = self.service_fields(selector, ports);
+        fields.insert("publishNotReadyAddresses".into(), true.into());
+        let name = self.headless_service.clone();
+        self.objects.push(TemplateObject { name, ..self.object("service-headless.yaml", fields) });
+    }
+
+    fn service_fields(&self, selector: &Selector, ports: &[NamedPort]) -> Map<String, Value> {
+        service::fields("ClusterIP", selector, ports.iter().map(|port| service::port(self, port)).collect())
+    }
+
+    /// Adds the PodDisruptionBudget for the `pods` that `selector` matches.
+    pub(crate) fn add_budget(&mut self, workload: &Workload, selector: &Selector, pods: u32) {
+        if workload.disruption_budget.enabled && pods > 1 {
             let mut fields = Map::new();
             fields.insert("maxUnavailable".into(), workload.disruption_budget.max_unavailable.0.into());
+            fields.insert("selector".into(), json!(selector));
             let mut budget = self.object("poddisruptionbudget.yaml", fields);
             if self.style == NamingStyle::CpHelmCharts {
                 // Reuse the name of the old chart's budget, because a pod that two budgets select can never be evicted.
@@ -243,7 +267,11 @@ impl Instance {
             }
             self.objects.push(budget);
         }
-        self.objects.push(self.object(template, Map::new()));
+    }
+
+    /// Runs `stop.sh` of the live files before a pod stops.
+    pub(crate) fn hold_before_stop(&mut self) {
+        self.lifecycle = json!({ "preStop": { "exec": { "command": ["bash", "/etc/cpgen/live/stop.sh"] } } });
     }
 
     /// Adds the volumes and ConfigMaps of every component. The process reads `config` only when it starts, and rereads
@@ -268,6 +296,11 @@ impl Instance {
         super::amounts::check_resources(context, &path, &workload.resources, findings);
         self.storage.mount("tmp", "/tmp", true, json!({ "emptyDir": {} }));
         self.add_config_map("configmap.yaml", "config", config, false);
+        // The pods of a Job never restart.
+        if !plan.update_strategy.is_null() {
+            let annotation = format!("metadata.annotations['{}']", dialect::CHECKSUM_ANNOTATION);
+            self.env.push(pod::env_from_field(dialect::CHECKSUM_VARIABLE, &annotation));
+        }
         if live.is_any() {
             self.add_config_map("configmap-live.yaml", "live", live, true);
         }

@@ -3,7 +3,7 @@ use kube_verdict::source::{Findings, excerpt};
 use kube_verdict::text::{label_key, label_value};
 use serde_json::{Value, json};
 
-use super::{Context, InstancePlan, naming};
+use super::{Component, Context, InstancePlan, naming};
 use crate::model::part::workload::Workload;
 
 /// The label that selects all objects of one platform for `kubectl delete -l` and `kubectl apply --prune -l`.
@@ -11,6 +11,10 @@ pub const PLATFORM: &str = "cpgen.dev/platform";
 
 /// The label with the name of a cluster, where a component can have several.
 const CLUSTER: &str = "cpgen.dev/cluster";
+/// The label with the name of an entry of `kafka.pools`.
+pub const POOL: &str = kafka_verdict::dialect::cpgen::POOL_LABEL;
+/// `app.kubernetes.io/component` of such a pool. The immutable selector of `kafka` has `broker`, and must not match its pods.
+pub const POOL_ROLE: &str = "pool";
 /// The label with the team whose topics and users a Job makes.
 pub const TEAM: &str = "cpgen.dev/team";
 /// The label with the stage of a change for which a Job waits.
@@ -31,6 +35,14 @@ pub fn selector(context: &Context, plan: &InstancePlan) -> Labels {
     }
 }
 
+/// Returns the labels that the pods of all pools of a component have, and no others.
+pub fn all_pools(context: &Context, component: &Component) -> Labels {
+    Labels::from([
+        ("app.kubernetes.io/name".to_string(), component.name.to_string()),
+        (PLATFORM.to_string(), context.values.name.0.clone()),
+    ])
+}
+
 /// Returns the labels that identify the component and platform of an object.
 fn identity(context: &Context, plan: &InstancePlan) -> Labels {
     let mut labels = Labels::from([
@@ -42,6 +54,7 @@ fn identity(context: &Context, plan: &InstancePlan) -> Labels {
     if let Some(cluster) = plan.cluster.or(plan.component.has_clusters.then_some(MAIN)) {
         let label = match plan.role {
             "job" => TEAM,
+            POOL_ROLE => POOL,
             "migration" | "quorum" => STAGE,
             _ => CLUSTER,
         };

@@ -3,10 +3,12 @@
 mod access;
 mod amounts;
 mod authorization;
+mod cluster;
 mod component;
 mod configuration;
 mod connectors;
 mod context;
+mod controller;
 mod endpoint;
 mod facts;
 mod files;
@@ -27,27 +29,32 @@ mod topics;
 mod volumes;
 
 pub use access::protect;
+pub(crate) use access::{clients_rule, open_rule, policy, ports};
 pub use amounts::{brokers_needed, check_resources, counts_brokers};
 pub use authorization::{
     ANONYMOUS, AUTHORIZED, Authorizer, authorize, check_user, has_authorizer, is_subject, principal,
 };
+pub(crate) use cluster::addresses;
+pub use cluster::{Cluster, Node, Pool, Roles};
 pub use component::{Component, License};
 pub use configuration::{check_config, of_kafka};
 pub use connectors::{connector_secret, connector_secrets};
 pub use context::Context;
 pub use context::host;
+pub(crate) use controller::{CONTROLLER_PORT_NAME, ControllerRole};
 pub use endpoint::{Audience, Endpoint};
 pub use facts::{CONTROLLER_LISTENER, Controllers, Ensemble, Facts, Kafka, MIGRATION, Peers};
 pub use files::Files;
 pub use free_form::{check_reference, holds_secret};
 pub use http::{HttpSecurity, HttpServer, jetty_login};
 pub use instance::{Instance, InstancePlan, unless_set};
-pub(crate) use labels::TEAM as TEAM_LABEL;
 pub use labels::{
     MAIN, PLATFORM as PLATFORM_LABEL, STAGE as STAGE_LABEL, check_keys, check_labels, platform as platform_labels,
 };
+pub(crate) use labels::{POOL as POOL_LABEL, POOL_ROLE, TEAM as TEAM_LABEL, all_pools};
 pub use naming::{DEPLOYMENT, JOB, STATEFUL_SET, check as check_naming, object_name, release};
 pub use object::TemplateObject;
+pub(crate) use placement::affinity;
 pub use pod::{Handler, Java, METRICS, NamedPort, env, env_from_field};
 pub use properties::Properties;
 pub use secret_files::SecretFiles;

@@ -12,6 +12,10 @@ const LONGEST: usize = 63;
 /// Returns the name of an object: the platform, the component, and the cluster if there are several; or the name in the
 /// old chart.
 pub fn object_name(values: &Values, component: &Component, cluster: Option<&str>) -> String {
+    // The old chart has no pools of brokers.
+    if let Some(pool) = cluster.filter(|_| component.name == "kafka") {
+        return format!("{}-{pool}", object_name(values, component, None));
+    }
     if values.naming.style == NamingStyle::CpHelmCharts {
         return chart_object(values, component, cluster);
     }

@@ -1,3 +1,4 @@
+use kafka_verdict::dialect::cpgen as dialect;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -111,7 +112,7 @@ pub fn java_env(java: Java, workload: &Workload) -> Vec<Value> {
     let mut list = vec![env("LOG_DIR", "/tmp")];
     if !heap.is_empty() {
         // The start script gives it to the server. Tools that run beside it need little memory.
-        list.push(env("CPGEN_HEAP_OPTS", heap));
+        list.push(env(dialect::HEAP_OPTIONS, heap));
     }
     list.push(env(&format!("{}_OPTS", java.prefix), options.join(" ")));
     if workload.exporter.enabled {

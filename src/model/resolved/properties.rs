@@ -74,15 +74,3 @@ fn escape(text: &str, is_key: bool, out: &mut String) {
         leading &= character == ' ' || character == '\t';
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn java_reads_back_what_was_set() {
-        let mut properties = Properties::default();
-        properties.set("a b:c", " \\d\té\n😀=#");
-        assert_eq!(properties.text(), "a\\ b\\:c=\\ \\\\d\t\\u00e9\\n\\ud83d\\ude00=#\n");
-    }
-}

@@ -37,7 +37,7 @@ pub type FormatCheck = fn(&str) -> Result<(), FormatError>;
 #[derive(Clone, Copy, Debug)]
 pub struct Formats {
     /// The check of each newtype struct, by its name in serde. A newtype with `serde(transparent)` is invisible to serde
-    /// and never checked.
+    /// and never checked. An entry with the path of a key accepts more there than the type does.
     pub checks: &'static [(&'static str, FormatCheck)],
     /// Names that users know from other tools, each with the path of the setting. The path begins in the section where
     /// the name is, or with a dot at the top of the file.

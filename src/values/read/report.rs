@@ -154,8 +154,12 @@ impl Item<'_> {
         if self.reader.found.borrow().len() > before && !too_large {
             return;
         }
-        let check = self.reader.formats.checks.iter().find(|(known, _)| *known == name);
-        if let Some(Err(error)) = check.map(|(_, check)| check(text)) {
+        let verdict = |name: &str| {
+            self.reader.formats.checks.iter().find(|(known, _)| *known == name).map(|(_, check)| check(text))
+        };
+        if let Some(Err(error)) = verdict(name)
+            && !matches!(verdict(&self.path.to_string()), Some(Ok(())))
+        {
             self.reader.found.borrow_mut().truncate(before);
             let rule = if self.reader.numeric.get() { "out-of-range" } else { "bad-format" };
             self.error(rule, error.sentence, error.fix);

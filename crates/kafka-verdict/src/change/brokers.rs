@@ -4,6 +4,7 @@ use kube_verdict::diff::{Risk, Stake};
 
 use super::Pair;
 use super::number::number;
+use super::side::Side;
 use super::words::{quoted, range};
 use crate::platform::process::{Process, Program};
 
@@ -23,12 +24,12 @@ pub fn risks(pair: &Pair) -> Vec<Risk> {
             "keep the brokers running, or tell the owners of all clients",
         )];
     }
-    [fewer(old, new), replication(pair)].into_iter().flatten().collect()
+    [fewer(old, new.replicas)].into_iter().chain(replication(pair)).collect()
 }
 
-fn fewer(old: &Process, new: &Process) -> Option<Risk> {
-    let count = old.replicas - new.replicas;
-    let ids = old.first_id.map(|first| (first.saturating_add(new.replicas), count));
+fn fewer(old: &Process, remaining: i64) -> Risk {
+    let count = old.replicas - remaining;
+    let ids = old.first_id.map(|first| (first.saturating_add(remaining), count));
     let (brokers, list) = match ids {
         Some((first, 1)) => (format!("broker {first} stops"), first.to_string()),
         Some((first, count)) => {
@@ -44,7 +45,7 @@ fn fewer(old: &Process, new: &Process) -> Option<Risk> {
         "first move their partitions to the brokers that stay with `kafka-reassign-partitions`, until `kafka-log-dirs \
          --bootstrap-server HOST:9092 --describe --broker-list {list}` shows none; then reduce the replicas{unregister}"
     );
-    Some(new.risk(Stake::Data, FEWER, sentence, instead))
+    old.risk(Stake::Data, FEWER, sentence, instead)
 }
 
 /// Properties that say how many replicas the topics have that exist now.
@@ -74,8 +75,12 @@ fn replication(pair: &Pair) -> Option<Risk> {
 }
 
 /// Returns the risk of a workload that the new side does not have.
-pub fn removed(old: &Process) -> Option<Risk> {
+pub fn removed(old: &Process, before: &Side, after: &Side) -> Option<Risk> {
     (old.program == Program::Kafka && old.is_broker() && old.replicas > 0).then(|| {
+        // It was one of several pools.
+        if before.cluster(old).any(|one| one.is_broker() && after.has(one.id)) {
+            return fewer(old, 0);
+        }
         let sentence = format!(
             "all brokers of this {} go with their partitions, and one with another name starts with empty disks",
             old.id.kind

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use kube_verdict::diff::{Id, Risk, Stake};
+use kube_verdict::diff::{Risk, Stake};
 
 use super::Pair;
 use super::side::Side;
 use super::words::{quoted, range};
+use crate::dialect::cpgen;
 use crate::platform::process::{Process, Program};
 
 pub fn risks(pair: &Pair) -> Vec<Risk> {
@@ -19,9 +20,10 @@ pub fn risks(pair: &Pair) -> Vec<Risk> {
             vec![returned(new)]
         }
         Program::Kafka if root(old) != root(new) => vec![elsewhere(old, new)],
-        Program::Kafka => {
-            [cluster_id(old, new), ids(old, new).or_else(|| voters(pair))].into_iter().flatten().collect()
-        }
+        Program::Kafka => [cluster_id(old, new), ids(old, new).or_else(|| roles(old, new)).or_else(|| voters(pair))]
+            .into_iter()
+            .flatten()
+            .collect(),
         Program::ZooKeeper => ensemble(old, new).into_iter().collect(),
         _ => Vec::new(),
     }
@@ -124,9 +126,53 @@ fn ids(old: &Process, new: &Process) -> Option<Risk> {
             range(before, old.replicas),
             range(after, new.replicas)
         );
-        let key = if old.is_broker() { "kafka" } else { "kraft" };
+        let key = cpgen::section(old);
         let instead = format!("keep {before} as the first id (in cpgen's values: `{key}.nodeIds.first`)");
         new.risk(Stake::Service, "node-ids", sentence, instead)
+    })
+}
+
+/// Running nodes lose or gain a role.
+fn roles(old: &Process, new: &Process) -> Option<Risk> {
+    if !old.is_kraft() || !new.is_kraft() || old.replicas == 0 || new.replicas == 0 {
+        return None;
+    }
+    let (sentence, instead) = if old.is_controller() && !new.is_controller() {
+        (
+            "running nodes lose the role `controller`: the quorum loses their votes, and new controllers know no topic, no ACL and \
+             no user",
+            "keep the role, and add a pool of brokers to take the load off these nodes",
+        )
+    } else if old.is_broker() && !new.is_broker() {
+        (
+            "running nodes lose the role `broker`: partitions with all their replicas there are lost to clients, others have fewer \
+             replicas",
+            "keep the role, or first move their partitions to other brokers with `kafka-reassign-partitions`",
+        )
+    } else if new.is_controller() && !old.is_controller() {
+        (
+            "running brokers become controllers, but their copy of the metadata is no vote: they can form a second quorum that \
+             lacks the latest topics, ACLs and users",
+            "keep the role `broker` alone; combined nodes are for a new platform",
+        )
+    } else {
+        return None;
+    };
+    let instead = format!("{instead} (in cpgen's values: `{}.roles`)", cpgen::section(old));
+    Some(new.risk(Stake::Data, "node-roles", sentence.to_owned(), instead))
+}
+
+/// Returns the risk of controllers that the new side does not have, while other nodes of their cluster stay.
+pub fn removed(old: &Process, before: &Side, after: &Side) -> Option<Risk> {
+    let stays = |one: &Process| after.process(one).is_some_and(Process::is_kraft);
+    (old.is_controller() && old.replicas > 0 && !migrates(old) && before.cluster(old).any(stays)).then(|| {
+        let sentence = format!(
+            "all controllers of this {} go with their metadata: without a majority Kafka stands still, and new controllers know \
+             no topic, no ACL and no user",
+            old.id.kind
+        );
+        let instead = "keep them (in cpgen's values, the role `controller` in `kafka` or a pool replaces the controllers of `kraft`)";
+        old.risk(Stake::Data, QUORUM, sentence, instead)
     })
 }
 
@@ -140,8 +186,7 @@ const QUORUM: &str = "metadata-quorum";
 
 /// True if one of cpgen's Jobs for the quorum is on a side.
 fn has_job(side: &Side, controllers: &Process, stage: &str) -> bool {
-    let name = format!("{}-{stage}-config", controllers.id.name);
-    side.has(&Id { group: String::new(), kind: "ConfigMap".to_owned(), name, ..controllers.id.clone() })
+    cpgen::stage_config_maps(controllers, stage).iter().any(|id| side.has(id))
 }
 
 fn voters(pair: &Pair) -> Option<Risk> {
@@ -152,8 +197,11 @@ fn voters(pair: &Pair) -> Option<Risk> {
     }
     let (before, after) = (members(old), members(new));
     if before.is_empty() && after.is_empty() && old.is_controller() && new.replicas < old.replicas {
-        let is_removed = new.replicas > old.replicas / 2 && has_job(later, new, "quorum-members");
-        return (!is_removed).then(|| fewer(old, new));
+        let all =
+            side.cluster(old).filter(|one| one.is_controller()).map(|one| one.replicas).fold(0, i64::saturating_add);
+        let gone = old.replicas - new.replicas;
+        let is_removed = all - gone > all / 2 && has_job(later, new, "quorum-members");
+        return (!is_removed).then(|| fewer(new, all, gone));
     }
     let is_dynamic = || new.get("controller.quorum.bootstrap.servers").is_some();
     if !before.is_empty() && after.is_empty() && is_dynamic() && !has_job(side, old, "quorum-upgrade") {
@@ -170,19 +218,22 @@ fn voters(pair: &Pair) -> Option<Risk> {
             before.len(),
             after.len()
         );
+        let count = before.len();
+        let hint = match old.is_controller() && old.is_broker() {
+            true => "add brokers in `kafka.pools`".to_owned(),
+            false => format!("`kraft.replicas: {count}`"),
+        };
         let instead = format!(
-            "keep {0} (in cpgen's values: `kraft.replicas: {0}`), or first make the quorum dynamic, which Kafka 4.2 and later can \
-             (in cpgen's values: `kraft.quorum: dynamic`)",
-            before.len()
+            "keep {count} (in cpgen's values: {hint}), or first make the quorum dynamic, which Kafka 4.2 and later can (in cpgen's \
+             values: `kraft.quorum: dynamic`)"
         );
         new.risk(Stake::Data, QUORUM, sentence, instead)
     })
 }
 
 /// Controllers of a dynamic quorum remain members when they are gone.
-fn fewer(old: &Process, new: &Process) -> Risk {
-    let (before, gone) = (old.replicas, old.replicas - new.replicas);
-    let (effect, instead) = if new.replicas > before / 2 {
+fn fewer(new: &Process, before: i64, gone: i64) -> Risk {
+    let (effect, instead) = if before - gone > before / 2 {
         (
             "it survives fewer failures",
             "remove each from the quorum when it has stopped: `kafka-metadata-quorum --bootstrap-server HOST:9092 \

@@ -10,6 +10,7 @@ mod exposed;
 mod metadata;
 mod number;
 mod queries;
+mod query_names;
 mod retention;
 mod security;
 mod side;
@@ -72,7 +73,11 @@ pub fn risks<'o>(
                 let checks = if old.origin == Origin::Operator { &OF_OPERATORS[..] } else { &CHECKS };
                 risks.extend(checks.iter().flat_map(|check| check(&pair)));
             }
-            None if !after.has(old.id) => risks.extend(brokers::removed(old)),
+            None if !after.has(old.id) => {
+                risks.extend(
+                    brokers::removed(old, &before, &after).into_iter().chain(metadata::removed(old, &before, &after)),
+                );
+            }
             None => {}
         }
     }

@@ -48,7 +48,17 @@ pub fn risks(pair: &Pair) -> Vec<Risk> {
         };
         new.risk(Stake::Data, "log-dirs", format!("{title} {what}: {effect}"), instead)
     };
-    lost.map(risk).collect()
+    lost.map(risk).chain(reordered(old, new, &kept)).collect()
+}
+
+/// Another disk becomes the first one of a node with both roles.
+fn reordered(old: &Process, new: &Process, kept: &[Place]) -> Option<Risk> {
+    let before = metadata(old).filter(|place| old.is_controller() && old.is_broker() && kept.contains(place))?;
+    (metadata(new).as_ref() != Some(&before)).then(|| {
+        let claim = quoted(&before.claim);
+        let sentence = format!("combined nodes look for their metadata on another disk than {claim}, and do not start");
+        new.risk(Stake::Service, "log-dirs", sentence, format!("keep {claim} as the first disk"))
+    })
 }
 
 /// Returns the folders on claims in which a process keeps its data.

@@ -6,6 +6,7 @@ use serde_json::Value;
 use super::images::heap_variable;
 use super::{At, Fault};
 use crate::change::words::quoted;
+use crate::dialect::cpgen;
 use crate::platform::Platform;
 use crate::platform::process::{Origin, Process, Program, Vendor};
 
@@ -16,8 +17,7 @@ pub fn faults<'o>(process: &Process<'o>, _: &Platform<'o>) -> Vec<Fault<'o>> {
     if process.origin != Origin::Container {
         return Vec::new();
     }
-    // cpgen's start scripts pass on the second one.
-    let names = [heap_variable(process.program), "CPGEN_HEAP_OPTS"];
+    let names = [heap_variable(process.program), cpgen::HEAP_OPTIONS];
     let options = names.iter().find_map(|name| process.variables.get_key_value(*name));
     let heap = options.map(|(name, value)| (name.clone(), value.as_str()));
     let wrong = heap.as_ref().and_then(|(name, value)| malformed(process, name, value));

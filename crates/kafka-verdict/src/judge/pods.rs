@@ -246,20 +246,26 @@ pub fn budgets<'o>(platform: &Platform<'o>) -> Vec<Fault<'o>> {
                     && keeps_data(one)
                     && selected.iter().all(|pair| one.labels().any(|own| own == *pair))
             };
-            let process = platform
-                .processes
-                .iter()
-                .take(1000)
-                .find(is_selected)
-                .filter(|one| !selected.is_empty() && one.replicas > 1)?;
-            let most = number(value, "maxUnavailable", process.replicas)
-                .or_else(|| Some(process.replicas - number(value, "minAvailable", process.replicas)?))?;
-            let is_quorum = !process.is_broker() || process.is_controller();
+            let processes: Vec<&Process> = platform.processes.iter().take(1000).filter(is_selected).collect();
+            let process = processes.first()?;
+            // The pools of one cluster can share a budget.
+            let pools =
+                || processes.iter().filter(|one| one.program == process.program && one.cluster() == process.cluster());
+            let pods = |is_counted: fn(&Process) -> bool| {
+                pools().filter(|one| is_counted(one)).map(|one| one.replicas).fold(0, i64::saturating_add)
+            };
+            let (all, members) = (pods(|_| true), pods(|one| !one.is_broker() || one.is_controller()));
+            if selected.is_empty() || all <= 1 {
+                return None;
+            }
+            let most =
+                number(value, "maxUnavailable", all).or_else(|| Some(all - number(value, "minAvailable", all)?))?;
+            let is_quorum = members > 1;
             let (sentence, fix) = if most <= 0 {
                 ("no pod may ever be evicted, so that nodes cannot be drained".to_owned(), "set `maxUnavailable: 1`")
-            } else if is_quorum && most > (process.replicas - 1) / 2 {
+            } else if is_quorum && most > (members - 1) / 2 {
                 (
-                    format!("{most} of {} members may go at once, and the rest is not a majority", process.replicas),
+                    format!("{most} of {members} members may go at once, and the rest is not a majority"),
                     "set `maxUnavailable: 1`",
                 )
             } else if !is_quorum && most > 1 {

@@ -26,10 +26,7 @@ const BLOCK: [&str; 10] =
 
 /// Returns the storage class of the claim behind a folder.
 fn class<'p>(process: &'p Process, folder: &str) -> Option<&'p str> {
-    let claim = mount(process, folder)?.claim.as_deref()?;
-    let mut templates = items(process.value.get("spec")?, "volumeClaimTemplates");
-    let template = templates.find(|one| one.pointer("/metadata/name").and_then(Value::as_str) == Some(claim))?;
-    template.pointer("/spec/storageClassName")?.as_str()
+    mount(process, folder)?.class.as_deref()
 }
 
 fn is_block(process: &Process, folder: &str) -> bool {
@@ -70,11 +67,7 @@ fn owner<'o>(process: &Process<'o>, folders: &[String]) -> Option<Fault<'o>> {
 
 /// Finds brokers whose data is lost with their pods.
 fn ephemeral<'o>(process: &Process<'o>, folders: &[String]) -> Option<Fault<'o>> {
-    let is_lost = |folder: &&String| {
-        let volume = mount(process, folder).map(|mount| mount.volume.as_str());
-        let mut volumes = items(process.pod, "volumes");
-        volumes.any(|one| one.get("name").and_then(Value::as_str) == volume && one.get("emptyDir").is_some())
-    };
+    let is_lost = |folder: &&String| mount(process, folder).is_some_and(|mount| mount.is_empty_dir);
     let folder = folders.iter().find(is_lost).filter(|_| process.replicas > 2 && process.is_in_cluster())?;
     let sentence = format!("{} is on an `emptyDir`: each update of the pods loses a copy of all data", quoted(folder));
     Some(process.warns("ephemeral-data", At::Pod("emptyDir"), sentence, "use `volumeClaimTemplates`"))

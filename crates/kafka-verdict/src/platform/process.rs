@@ -10,6 +10,7 @@ use super::maps::ConfigMaps;
 use super::mount::{Mount, mounts};
 use super::shell::{Variables, assignments, expanded};
 use super::start::{is_client, is_for_start, only_sets_variables, starts_image};
+use crate::dialect::cpgen;
 use crate::properties::{of_variable, prefix, read};
 use crate::property::Version;
 
@@ -142,9 +143,6 @@ impl Signs {
         self.images.contains(&name.split([':', '@']).next().unwrap_or_default())
     }
 }
-
-/// The file in which cpgen has what only a pod knows. `pod-0.properties` is the one of a single broker.
-const POD_FILE: &str = "pod.properties";
 
 const ADVERTISED: &str = "advertised.listeners";
 
@@ -310,7 +308,7 @@ fn process<'o>(
     let variables = variables(container, namespace, maps);
     let files = files(spec, container, namespace, maps);
     let texts = |names: &'static [&str]| files.iter().filter(|(name, _)| names.contains(name)).map(|(_, text)| *text);
-    let of_pod: Properties = texts(&[POD_FILE]).flat_map(pairs).collect();
+    let of_pod: Properties = texts(&[cpgen::POD_FILE]).flat_map(pairs).collect();
     let (signs, properties) = PROGRAMS.iter().find_map(|signs| {
         let mut properties = Properties::new();
         for (name, value) in &variables {
@@ -327,21 +325,21 @@ fn process<'o>(
     })?;
     let is_known = is_known(image, container, namespace, maps);
     let knows_variables = is_known && (words().next().is_none() || only_sets_variables(&words().collect::<Vec<_>>()));
-    let has_pod_file = files.iter().any(|(name, _)| *name == POD_FILE);
+    let has_pod_file = files.iter().any(|(name, _)| *name == cpgen::POD_FILE);
     let is_complete = knows_variables || is_known && has_pod_file && words().all(|word| !word.contains('='));
     let mut properties = properties;
-    properties.extend(secrets(spec));
+    properties.extend(cpgen::secrets(spec));
     if Vendor::of(image) == Vendor::Confluent && signs.program == Program::Kafka && knows_variables {
         derived(&mut properties);
     }
     let is_complete = is_complete && is_whole(signs.program, &properties);
     let number = |pointer: &str| value.pointer(pointer).and_then(Value::as_i64);
     let replicas = number("/spec/replicas").unwrap_or(1).max(0);
-    let cluster_id = ["CPGEN_CLUSTER_ID", "CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"];
+    let cluster_id = [cpgen::CLUSTER_ID, "CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"];
     let cluster_id = cluster_id.iter().find_map(|name| variables.get(*name)).filter(|id| !id.is_empty()).cloned();
     let own = ["node.id", "broker.id"].iter().find_map(|property| properties.get(*property));
     let first_id = own.and_then(|id| match id.as_str() {
-        "{id}" => variables.get("CPGEN_FIRST_ID")?.parse().ok(),
+        "{id}" => variables.get(cpgen::FIRST_ID)?.parse().ok(),
         "{ordinal}" => Some(0),
         id => match id.strip_prefix('{').and_then(|id| id.strip_suffix("+ordinal}")) {
             Some(first) => first.parse().ok(),
@@ -349,7 +347,7 @@ fn process<'o>(
         },
     });
     let mut advertised: Vec<String> = properties.get(ADVERTISED).cloned().into_iter().collect();
-    for (_, text) in files.iter().filter(|(name, _)| name.starts_with("pod-") && name.ends_with(".properties")) {
+    for (_, text) in files.iter().filter(|(name, _)| cpgen::is_of_one_pod(name)) {
         let own = pairs(text).filter(|(name, _)| name == ADVERTISED).last();
         advertised.extend(own.map(|(_, value)| value));
     }
@@ -452,7 +450,8 @@ fn variables(container: &Value, namespace: &str, maps: &ConfigMaps) -> Variables
     variables
 }
 
-fn secret_value(secret: &str, key: &str) -> String {
+/// The placeholder for the value of a key in a Secret.
+pub fn secret_value(secret: &str, key: &str) -> String {
     format!("{{secret {secret}/{key}}}")
 }
 
@@ -467,16 +466,4 @@ fn files<'o>(spec: &Value, container: &Value, namespace: &str, maps: &ConfigMaps
         std::iter::once(volume).chain(sources).filter_map(|source| source.pointer("/configMap/name")?.as_str())
     });
     names.flat_map(|name| maps.entries(namespace, name)).collect()
-}
-
-/// Returns the properties that cpgen's start script reads from Secrets: the path of each file is `SECRET/KEY/PROPERTY`.
-fn secrets(spec: &Value) -> impl Iterator<Item = (String, String)> {
-    let projected = items(spec, "volumes").filter_map(|volume| volume.get("projected"));
-    let secrets = projected.flat_map(|projected| items(projected, "sources")).filter_map(|one| one.get("secret"));
-    secrets.flat_map(|secret| items(secret, "items")).filter_map(|item| {
-        let [secret, key, property] = item.get("path")?.as_str()?.split('/').collect::<Vec<_>>()[..] else {
-            return None;
-        };
-        Some((property.to_owned(), secret_value(secret, key)))
-    })
 }

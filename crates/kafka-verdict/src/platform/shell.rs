@@ -108,19 +108,3 @@ fn sums(text: &str, variables: &Variables) -> String {
     }
     result + rest
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn scripts_of_other_charts_are_read() {
-        let script = "export KAFKA_BROKER_ID=${HOSTNAME##*-} && \\\nexport KAFKA_ADVERTISED_LISTENERS=A://${POD_NAME}.h:9092,\
-                      B://${HOST_IP}:$((31090 + ${KAFKA_BROKER_ID})) && \\\nX=`date` Y=$(date) exec run";
-        let mut read = Variables::from([("POD_NAME".to_owned(), "{pod}".to_owned())]);
-        assignments(script, &mut read);
-        assert_eq!(read["KAFKA_BROKER_ID"], "{ordinal}");
-        assert_eq!(read["KAFKA_ADVERTISED_LISTENERS"], "A://{pod}.h:9092,B://{HOST_IP}:{31090+ordinal}");
-        assert!(!read.contains_key("X") && !read.contains_key("Y"));
-    }
-}

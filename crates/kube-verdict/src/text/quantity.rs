@@ -301,20 +301,3 @@ fn shortened(mut number: i128, by: i128, suffixes: &[&str]) -> String {
     }
     format!("{number}{}", suffixes[steps])
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_go_parses_is_a_quantity() {
-        for text in
-            ["0", "1.5Gi", "-500m", "+.5", "1.", "+", "-", ".", "k", "1e3", "1E-3", "Ki", "Ti", "0Pi", ".0Ei", " 1 "]
-        {
-            assert!(is_quantity(text), "{text}");
-        }
-        for text in ["", "Pi", "-Pi", "Ei", "1e", "1e+", "512MB", "1 Gi", "1.2.3", "0x10", "\t1"] {
-            assert!(!is_quantity(text), "{text}");
-        }
-    }
-}

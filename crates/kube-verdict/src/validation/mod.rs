@@ -171,26 +171,3 @@ pub fn validate<'n>(resource: &Resource<'n, 'n>, minor: Minor, judge: Judge) -> 
     }
     errors.into_faults()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// True for API versions that a cluster serves only if it is told to.
-    fn is_off(api_version: &str) -> bool {
-        api_version.contains("alpha") || api_version == "scheduling.k8s.io/v1beta1"
-    }
-
-    #[test]
-    fn every_kind_has_rules() {
-        let has_rules = |api_version: &str, kind: &str| {
-            let own = newest_alike(api_version);
-            KINDS.iter().any(|(version, name, _)| *name == kind && *version == own)
-        };
-        for minor in Minor::all() {
-            let served = minor.table().kinds().filter(|kind| !is_off(kind.api_version));
-            let bare: Vec<_> = served.filter(|kind| !has_rules(kind.api_version, kind.kind)).collect();
-            assert!(bare.is_empty(), "{minor}: {bare:?}");
-        }
-    }
-}

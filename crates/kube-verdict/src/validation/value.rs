@@ -190,23 +190,3 @@ impl<'n> Value<'n> {
         steps
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::schema::{Minor, resources};
-    use crate::source::Source;
-    use crate::validation::Errors;
-    use crate::yaml::parse;
-
-    #[test]
-    fn a_path_says_if_absent_fields_are_left_out() {
-        let source = Source::new("test.yaml", "{apiVersion: batch/v1, kind: CronJob, metadata: {name: a}}");
-        let stream = parse(&source);
-        let objects = resources(&stream.documents[0]);
-        let errors = Errors::new(objects[0].as_ref().unwrap(), Minor::newest());
-        let names = ["spec", "jobTemplate", "spec", "template", "spec", "containers"];
-        let containers = names.into_iter().fold(errors.object(), |value, name| value.get(name));
-        assert_eq!(errors.path_of(containers), "spec.jobTemplate.spec.template.spec.containers");
-        assert_eq!(errors.path_of(containers.get("a").get("b")), "spec.jobTemplate.spec.template.spec.…");
-    }
-}

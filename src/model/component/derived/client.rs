@@ -1,10 +1,14 @@
 //! Servers that are clients of Kafka.
 
 use indexmap::IndexMap;
+use kafka_verdict::property::Server;
 use kube_verdict::source::Findings;
 use serde_json::Value;
 
 use crate::model::resolved::{Context, Files, Instance, InstancePlan, Kafka, brokers_needed, env};
+
+/// The default of Schema Registry's `kafkastore.topic`.
+pub const SCHEMAS_TOPIC: &str = "_schemas";
 
 /// Returns the Kafka cluster that a component needs. Reports an error if there is none.
 pub fn client_kafka<'a>(context: &'a Context, section: &[&str], findings: &mut Findings) -> Option<&'a Kafka> {
@@ -39,5 +43,13 @@ pub fn add_client_files(
         .text(plan.java.log4j_file(), plan.java.log4j(&plan.workload.logging));
     instance.secrets.extend(kafka.security.secrets(plan.component.client_prefixes));
     live.addresses("brokers", &kafka.hosts);
+    if !kafka.external {
+        // Schema Registry would create its topic with fewer replicas. The others fail instead.
+        let topic = plan.workload.config.get("kafkastore.topic").map_or(SCHEMAS_TOPIC, String::as_str);
+        let topic = if plan.component.server == Some(Server::SchemaRegistry) { topic } else { "" };
+        let port = context.values.kafka.roll_gate.port.0;
+        live.file("degraded.sh", "part/degraded.sh").file("jolokia.sh", "part/jolokia.sh");
+        live.text("degraded", format!("{port} {topic}\n"));
+    }
     instance.add_files(context, plan, config, live, findings);
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use crate::model::part::disk::Disk;
 use crate::model::part::workload::{Autoscaling, Rollout, Strategy};
-use crate::model::resolved::{Context, DEPLOYMENT, Instance};
+use crate::model::resolved::{Context, DEPLOYMENT, Files, Instance};
 
 /// Returns the `updateStrategy` of a StatefulSet. It always sets the partition, even to 0. Without one, the controller
 /// recreates a pod that was lost during a rolling update in the old revision (`newVersionedStatefulSetPod`). From 1.35
@@ -28,6 +28,15 @@ pub fn deployment_strategy() -> Value {
 /// Returns the `strategy` of a Deployment whose old and new pod must not run at the same time.
 pub fn single_strategy() -> Value {
     json!({ "type": "Recreate" })
+}
+
+/// Lets the members of a quorum wait before they stop, until the others are a majority. They wait for half of their grace period
+/// at most.
+pub fn hold_for_quorum(instance: &mut Instance, live: &mut Files, members: &[String]) {
+    let script = format!("{}/stop.sh", instance.component);
+    live.file("stop.sh", &script).file("majority.sh", "part/majority.sh").addresses("members", members);
+    live.text("hold-seconds", format!("{}\n", instance.termination_grace_period_seconds / 2));
+    instance.hold_before_stop();
 }
 
 /// Leaves the number of pods to an autoscaler, and adds a HorizontalPodAutoscaler if the settings ask for one.

@@ -3,8 +3,9 @@ use kube_verdict::source::{Findings, excerpt};
 
 use super::Kafka;
 use super::settings::Broker;
-use crate::model::part::listener::Listener;
-use crate::model::resolved::{Context, Instance, NamedPort};
+use super::shared::has_controllers;
+use crate::model::part::listener::{BrokerNodePorts, Listener};
+use crate::model::resolved::{Context, NamedPort, Pool};
 use crate::values::nearest;
 
 /// The listeners of all brokers.
@@ -37,8 +38,15 @@ impl<'a> Listeners<'a> {
         if self.own.exporter.enabled {
             ports.insert(self.own.exporter.port.0, "the exporter");
         }
-        if self.own.roll_gate.enabled {
+        if self.own.roll_gate.enabled || has_controllers(context) {
             ports.insert(self.own.roll_gate.port.0, "the roll gate");
+        }
+        let controllers = Listener::of_controllers().port.0;
+        if has_controllers(context)
+            && let Some(other) = ports.insert(controllers, "the controllers")
+        {
+            let sentence = format!("port {controllers} of the controllers is used by {other} already");
+            context.error(findings, "port-taken", &["kafka", "roles"], sentence, format!("give {other} another port"));
         }
         for (name, listener) in self.all {
             let path = ["kafka", "listeners", name];
@@ -79,30 +87,38 @@ impl<'a> Listeners<'a> {
 
     /// Returns the container ports that are the same for all brokers.
     pub fn ports(&self) -> Vec<NamedPort> {
-        let all = self.all.iter().filter(|(_, listener)| self.first_port(listener).is_none());
+        let all = self.all.iter().filter(|(_, listener)| !self.has_own_ports(listener));
         all.map(|(name, listener)| NamedPort::new(name, listener.port.0)).collect()
     }
 
-    /// Returns the port of the first broker if each broker listens on a different port, else `None`. Brokers of the old
-    /// chart listen on the node port that leads to them.
-    pub fn first_port(&self, listener: &Listener) -> Option<u32> {
-        let node_port = listener.expose.node_port.as_ref().filter(|_| self.keeps_chart)?;
-        Some(node_port.first.0)
+    /// True if each broker listens on a different port. Brokers of the old chart listen on the node port that leads to them.
+    pub fn has_own_ports(&self, listener: &Listener) -> bool {
+        self.keeps_chart && listener.expose.node_port.is_some()
     }
 
-    /// Returns the property `listeners`, and true if the start script has to fill in ports.
-    pub fn bound(&self) -> (String, bool) {
-        let address = |(_, name, listener): (_, String, &Listener)| match self.first_port(listener) {
-            Some(first) => format!("{name}://:{{{first}+ordinal}}"),
-            None => format!("{name}://:{}", listener.port.0),
+    /// Returns the node port of the broker with this id. It follows the id, so that no pool changes the ports of another one.
+    pub fn node_port(&self, ports: &BrokerNodePorts, id: u32) -> i64 {
+        i64::from(ports.first.0) + i64::from(id) - i64::from(self.own.node_ids.first.0)
+    }
+
+    /// Returns the node port of any broker in a pool, for the start script.
+    fn any_node_port(&self, ports: &BrokerNodePorts, pool: &Pool) -> String {
+        format!("{{{}+ordinal}}", self.node_port(ports, pool.ids.start))
+    }
+
+    /// Returns the brokers' part of the property `listeners`, and true if the start script has to fill in ports.
+    pub fn bound(&self, pool: &Pool) -> (String, bool) {
+        let address = |(_, name, listener): (_, String, &Listener)| match &listener.expose.node_port {
+            Some(ports) if self.has_own_ports(listener) => format!("{name}://:{}", self.any_node_port(ports, pool)),
+            _ => format!("{name}://:{}", listener.port.0),
         };
-        let differs = self.all.values().any(|listener| self.first_port(listener).is_some());
+        let differs = self.all.values().any(|listener| self.has_own_ports(listener));
         (self.iter().map(address).collect::<Vec<_>>().join(","), differs)
     }
 
-    /// Returns the port that the platform's own clients use.
+    /// Returns the port that the platform's own clients use. 0 if there is no such listener, which is reported.
     pub fn client_port(&self) -> u32 {
-        port_of(self.own, &self.own.client_listener)
+        self.all.get(&self.own.client_listener).map_or(0, |listener| listener.port.0)
     }
 
     /// True if a listener advertises the IP of the node.
@@ -113,35 +129,19 @@ impl<'a> Listeners<'a> {
         })
     }
 
-    /// Returns `host:port` of every broker on the listener for connections between brokers.
-    pub fn peers(&self, context: &Context, instance: &Instance) -> Vec<String> {
-        let headless = context.host(&instance.headless_service);
-        let port = port_of(self.own, &self.own.inter_broker_listener);
-        (0..instance.replicas).map(|ordinal| format!("{}-{ordinal}.{headless}:{port}", instance.name)).collect()
-    }
-
     /// Returns what a broker advertises on one listener. `broker` holds the settings of a single broker, if it has its
     /// own.
-    pub fn advertised(
-        &self,
-        context: &Context,
-        instance: &Instance,
-        (key, listener): (&str, &Listener),
-        broker: Option<&Broker>,
-    ) -> Advertised {
+    pub fn advertised(&self, pool: &Pool, (key, listener): (&str, &Listener), broker: Option<&Broker>) -> Advertised {
         let mut advertised = match (&listener.expose.node_port, listener.expose.hosts(listener.port)) {
             (Some(node_port), _) => Advertised {
                 host: match node_port.advertise.host.as_str() {
                     "" => "{hostIP}".to_string(),
                     host => host.to_string(),
                 },
-                port: format!("{{{}+ordinal}}", node_port.first.0),
+                port: self.any_node_port(node_port, pool),
             },
             (None, Some(hosts)) => Advertised { host: hosts.host.to_string(), port: hosts.port.0.to_string() },
-            (None, None) => Advertised {
-                host: format!("{{pod}}.{}", context.host(&instance.headless_service)),
-                port: listener.port.0.to_string(),
-            },
+            (None, None) => Advertised { host: format!("{{pod}}.{}", pool.domain), port: listener.port.0.to_string() },
         };
         if let Some(own) = broker.and_then(|broker| broker.advertise.get(key)) {
             if !own.host.is_empty() {
@@ -153,9 +153,4 @@ impl<'a> Listeners<'a> {
         }
         advertised
     }
-}
-
-/// Returns the port of a listener. 0 if it does not exist, which [`Listeners::resolve`] reports.
-pub fn port_of(own: &Kafka, listener: &str) -> u32 {
-    own.listeners.get(listener).map_or(0, |l| l.port.0)
 }

@@ -4,6 +4,7 @@ use kube_verdict::source::Findings;
 
 use super::Kafka;
 use crate::model::part::authorization::Authorization;
+use crate::model::part::listener::Listener;
 use crate::model::part::tls::ClientAuth;
 use crate::model::resolved::{ANONYMOUS, Context, check_user};
 
@@ -45,6 +46,16 @@ pub fn check(context: &Context, authorization: &Authorization, findings: &mut Fi
         let fix = format!("add `authentication` to kafka.listeners.{}", own.client_listener);
         context.error(findings, RULE, &path, sentence, fix);
     }
+    // `super.users` of a combined node holds for all its listeners.
+    if context.facts.cluster.brokers().any(|node| node.roles.is_controller) {
+        for (name, _) in own.listeners.iter().filter(|(_, listener)| !refuses_anonymous(listener)) {
+            let sentence =
+                "on combined nodes, clients without authentication are super users, as on the controller listener";
+            let fix = "add `authentication`, or `tls` with `clientAuth: required`, or use separate controllers";
+            context.error(findings, "anonymous-super-user", &["kafka", "listeners", name], sentence, fix);
+        }
+        return;
+    }
     // Controllers know brokers as `ANONYMOUS`, and brokers pass requests on to them with the name of the client.
     if context.facts.metadata.has_controllers() {
         let used = [&own.inter_broker_listener, &own.client_listener];
@@ -54,6 +65,11 @@ pub fn check(context: &Context, authorization: &Authorization, findings: &mut Fi
             context.warning(findings, "anonymous-super-user", &path, sentence, "add `authentication`, or remove it");
         }
     }
+}
+
+fn refuses_anonymous(listener: &Listener) -> bool {
+    listener.authentication.is_some()
+        || listener.tls.as_ref().is_some_and(|tls| tls.client_auth == ClientAuth::Required)
 }
 
 /// True if brokers know who the clients of a listener are.

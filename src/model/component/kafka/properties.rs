@@ -1,29 +1,35 @@
 use kafka_verdict::property::Server;
 use kube_verdict::source::Findings;
 
-use super::advertise::{Advertised, Listeners};
-use super::security;
+use super::advertise::Advertised;
+use super::nodes::Nodes;
 use super::settings::Broker;
+use super::{COMPONENT, security};
 use crate::model::component::derived::instead;
+use crate::model::part::listener::Listener;
 use crate::model::resolved::{
-    Authorizer, CONTROLLER_LISTENER, Context, Facts, Files, Instance, Properties, authorize, check_config,
-    enable_migration, replication, telemetry, topic_defaults,
+    ANONYMOUS, Authorizer, CONTROLLER_LISTENER, Context, ControllerRole, Facts, Files, Properties, authorize,
+    check_config, enable_migration, replication, telemetry, topic_defaults,
 };
 
-/// Returns `server.properties`, which is the same for all brokers.
-pub fn server(context: &Context, listeners: &Listeners) -> Properties {
+/// The broker in a combined node ends the process if it cannot register in this time, which is a minute by default. Its
+/// controller must stay until the quorum is back: the startup probe sets the limit instead.
+const REGISTRATION_MS: u32 = 86_400_000;
+
+/// Returns `server.properties`, which is the same for all nodes of a pool.
+pub fn server(nodes: &Nodes) -> Properties {
+    let Nodes { context, listeners, pool, .. } = *nodes;
     let own = &context.values.kafka;
     let mut properties = Properties::default();
-    let mut protocols: Vec<String> =
-        listeners.iter().map(|(_, name, listener)| format!("{name}:{}", listener.protocol())).collect();
+    let mut protocols: Vec<String> = listeners.iter().map(|(_, name, listener)| listener.mapped(&name)).collect();
     let Facts { metadata, ensemble, controllers, .. } = &context.facts;
     if let Some(ensemble) = ensemble.as_ref().filter(|_| metadata.is_in_zookeeper()) {
         properties.set("zookeeper.connect", &ensemble.connect);
     } else {
-        properties.set("process.roles", "broker");
+        properties.set("process.roles", pool.roles.property());
     }
     if let Some(controllers) = controllers.as_ref().filter(|_| !metadata.is_in_zookeeper() || metadata.is_in_both()) {
-        protocols.push(format!("{CONTROLLER_LISTENER}:PLAINTEXT"));
+        protocols.push(Listener::of_controllers().mapped(CONTROLLER_LISTENER));
         properties
             .set(controllers.addresses.0, &controllers.addresses.1)
             .set("controller.listener.names", CONTROLLER_LISTENER);
@@ -31,65 +37,95 @@ pub fn server(context: &Context, listeners: &Listeners) -> Properties {
     if metadata.is_in_both() {
         enable_migration(context, &mut properties);
     }
-    let disks: Vec<String> = own.storage.keys().map(|name| format!("/var/lib/kafka/{name}/logs")).collect();
-    let (bound, differs) = listeners.bound();
+    let (bound, differs) = bound(nodes);
     if !differs {
         properties.set("listeners", bound);
     }
     properties
         .set("listener.security.protocol.map", protocols.join(","))
         .set("inter.broker.listener.name", own.inter_broker_listener.to_uppercase())
-        .set("log.dirs", disks.join(","))
+        .set("log.dirs", pool.log_dirs().join(","))
         .set("auto.create.topics.enable", false);
+    if let Some(rack) = pool.rack.as_ref().filter(|_| pool.roles.is_broker) {
+        properties.set("broker.rack", rack);
+    }
+    if let Some(controller) = &nodes.controller {
+        controller.join(&mut properties);
+        if pool.roles.is_broker {
+            properties.set("initial.broker.registration.timeout.ms", REGISTRATION_MS);
+        }
+    }
     security::properties(own, &mut properties);
     topic_defaults(context, &mut properties);
     replication(context, &mut properties);
     telemetry(context, &mut properties);
     let authorizer = if metadata.is_in_zookeeper() { Authorizer::Zookeeper } else { Authorizer::Kraft };
-    authorize(context, authorizer, &[], &mut properties);
-    properties.overlay(&own.config);
+    // Controllers have no authentication: they see brokers as anonymous.
+    authorize(context, authorizer, if pool.roles.is_controller { &[ANONYMOUS] } else { &[] }, &mut properties);
+    properties.overlay(&pool.workload.config);
     properties
+}
+
+/// Returns the property `listeners`, and true if the start script has to fill in ports.
+fn bound(nodes: &Nodes) -> (String, bool) {
+    let (of_brokers, differs) = nodes.pool.roles.is_broker.then(|| nodes.listeners.bound(nodes.pool)).unzip();
+    let all: Vec<String> = of_brokers.into_iter().chain(nodes.controller.as_ref().map(ControllerRole::bound)).collect();
+    (all.join(","), differs == Some(true))
 }
 
 /// Returns `pod.properties`: settings that differ by pod. The start script replaces the variables in braces. `broker`
 /// holds the settings of a single broker, if it has its own.
-pub fn pod(context: &Context, listeners: &Listeners, instance: &Instance, broker: Option<&Broker>) -> String {
+pub fn pod(nodes: &Nodes, broker: Option<&Broker>) -> String {
+    let Nodes { context, listeners, pool, .. } = *nodes;
     let id = if context.facts.metadata.is_in_zookeeper() { "broker.id" } else { "node.id" };
-    let advertised: Vec<String> = listeners
-        .iter()
-        .map(|(key, name, listener)| {
-            let Advertised { host, port } = listeners.advertised(context, instance, (key, listener), broker);
-            format!("{name}://{host}:{port}")
-        })
-        .collect();
-    let mut text = format!("{id}={{id}}\nadvertised.listeners={}\n", advertised.join(","));
-    let (bound, differs) = listeners.bound();
-    if differs {
+    let mut text = format!("{id}={{id}}\n");
+    let of_brokers = listeners.iter().filter(|_| pool.roles.is_broker).map(|(key, name, listener)| {
+        let Advertised { host, port } = listeners.advertised(pool, (key, listener), broker);
+        format!("{name}://{host}:{port}")
+    });
+    let advertised: Vec<String> =
+        of_brokers.chain(nodes.controller.as_ref().and_then(ControllerRole::advertised)).collect();
+    if !advertised.is_empty() {
+        text.push_str(&format!("advertised.listeners={}\n", advertised.join(",")));
+    }
+    if let (bound, true) = bound(nodes) {
         text.push_str(&format!("listeners={bound}\n"));
     }
-    let has_own_rack = broker.is_some_and(|broker| !broker.rack.is_empty());
-    if !has_own_rack && context.values.kafka.reads_zone_label(context.values.kubernetes.version.minor()) {
+    if nodes.reads_zone() && broker.is_none_or(|broker| broker.rack.is_empty()) {
         text.push_str("broker.rack={zone}\n");
     }
     text
 }
 
 /// Adds `broker-<id>.properties` and `pod-<id>.properties` for brokers with settings of their own.
-pub fn overrides(
-    context: &Context,
-    listeners: &Listeners,
-    instance: &Instance,
-    config: &mut Files,
-    findings: &mut Findings,
-) {
+pub fn overrides(nodes: &Nodes, config: &mut Files) {
+    let is_in_pool = |id: &str| id.parse().is_ok_and(|id| nodes.pool.ids.contains(&id));
+    for (id, broker) in nodes.context.values.kafka.brokers.iter().filter(|(id, _)| is_in_pool(id)) {
+        let mut properties = Properties::default();
+        properties.overlay(&broker.config);
+        // Not in `pod.properties`: the start script would replace `{id}` in the name of a rack.
+        if !broker.rack.is_empty() {
+            properties.set("broker.rack", &broker.rack);
+        }
+        if !properties.is_empty() {
+            config.properties(&format!("broker-{id}.properties"), &properties);
+        }
+        if !broker.advertise.is_empty() || !broker.rack.is_empty() {
+            config.text(&format!("pod-{id}.properties"), pod(nodes, Some(broker)));
+        }
+    }
+}
+
+/// Reports the mistakes in `kafka.brokers`.
+pub fn check_brokers(context: &Context, findings: &mut Findings) {
     let own = &context.values.kafka;
-    let first = own.node_ids.first.0;
-    let last = first + instance.replicas - 1;
+    let ids = || context.facts.cluster.pools_of(&COMPONENT).map(|pool| &pool.ids).filter(|ids| !ids.is_empty());
     for (id, broker) in &own.brokers {
         let path = ["kafka", "brokers", id];
-        if !id.parse::<u32>().is_ok_and(|number| (first..=last).contains(&number) && number.to_string() == *id) {
+        if !id.parse::<u32>().is_ok_and(|number| ids().any(|ids| ids.contains(&number)) && number.to_string() == *id) {
+            let ranges: Vec<String> = ids().map(|ids| format!("from {} to {}", ids.start, ids.end - 1)).collect();
             let sentence = format!("there is no broker `{id}`");
-            context.error(findings, "unknown-broker", &path, sentence, format!("take an id from {first} to {last}"));
+            context.error(findings, "unknown-broker", &path, sentence, format!("take an id {}", ranges.join(" or ")));
         }
         for (property, key) in super::DERIVED.iter().filter(|(name, _)| broker.config.contains_key(*name)) {
             let path = [&path[..], &["config", property]].concat();
@@ -106,19 +142,6 @@ pub fn overrides(
         for (listener, address) in broker.advertise.iter().filter(|(_, address)| !address.host.is_empty()) {
             let path = [&path[..], &["advertise", listener, "host"]].concat();
             super::services::check_host(context, &address.host, &path, findings);
-        }
-        let mut properties = Properties::default();
-        properties.overlay(&broker.config);
-        // Not in `pod.properties`: the start script would replace `{id}` in the name of a rack.
-        if !broker.rack.is_empty() {
-            properties.set("broker.rack", &broker.rack);
-        }
-        if !properties.is_empty() {
-            config.properties(&format!("broker-{id}.properties"), &properties);
-        }
-        if !broker.advertise.is_empty() || !broker.rack.is_empty() {
-            let text = pod(context, listeners, instance, Some(broker));
-            config.text(&format!("pod-{id}.properties"), text);
         }
     }
 }

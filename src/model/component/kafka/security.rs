@@ -45,6 +45,22 @@ pub fn of_brokers(own: &Kafka) -> Security {
     }
 }
 
+/// Where brokers find the users of a listener.
+#[derive(Clone, Copy, PartialEq)]
+enum Users {
+    /// In its JAAS configuration.
+    InSecret,
+    /// In the metadata of the cluster.
+    InKafka,
+}
+
+fn users(mechanism: Mechanism) -> Users {
+    match mechanism {
+        Mechanism::Plain => Users::InSecret,
+        Mechanism::ScramSha256 | Mechanism::ScramSha512 => Users::InKafka,
+    }
+}
+
 fn key(secret: &str, key: &str) -> SecretKey {
     SecretKey { secret: secret.to_string(), key: key.to_string() }
 }
@@ -87,7 +103,7 @@ fn listener_properties(own: &Kafka, name: &str, listener: &Listener, properties:
     }
     let Some((mechanism, _)) = mechanism(listener) else { return };
     properties.set(&format!("{prefix}sasl.enabled.mechanisms"), mechanism.name());
-    if mechanism != Mechanism::Plain {
+    if users(mechanism) == Users::InKafka {
         properties.set(&jaas(name, mechanism), SCRAM);
     }
     if *name == own.inter_broker_listener {
@@ -115,7 +131,7 @@ pub fn of_peers(own: &Kafka) -> Peers {
     let name = &own.inter_broker_listener;
     let Some(listener) = own.listeners.get(name) else { return Peers::default() };
     let (shown, prefix) = (name.to_uppercase(), format!("listener.name.{name}."));
-    let protocols = format!("{CONTROLLER_LISTENER}:PLAINTEXT,{shown}:{}", listener.protocol());
+    let protocols = [Listener::of_controllers().mapped(CONTROLLER_LISTENER), listener.mapped(&shown)].join(",");
     let mut peers = Peers::default();
     peers.properties.set("inter.broker.listener.name", shown).set("listener.security.protocol.map", protocols);
     listener_properties(own, name, listener, &mut peers.properties);
@@ -241,7 +257,7 @@ impl CheckedListener<'_> {
             let path = [&self.path[..], &key].concat();
             let all = [("clients", logins.clients.as_str()), ("brokers", &logins.brokers)];
             // For SCRAM brokers need no key: Kafka stores the users.
-            let keys = if mechanism == Mechanism::Plain { &all[..] } else { &all[..1] };
+            let keys = if users(mechanism) == Users::InSecret { &all[..] } else { &all[..1] };
             check_reference(self.context, &path, ("secret", &logins.secret), keys, findings);
         } else if mechanism == Mechanism::Plain && !self.is_said(&["plain.sasl.jaas.config"]) && !self.has_file() {
             let fix = format!("set `secret` to one with the keys `{}` and `{}`", logins.brokers, logins.clients);
@@ -250,7 +266,7 @@ impl CheckedListener<'_> {
             let fix = "set `secret`, or kafka.clientListener to another listener";
             self.error("no-login", &key, "the platform's own components have no login", fix, findings);
         }
-        if mechanism != Mechanism::Plain && self.is(&own.inter_broker_listener) {
+        if users(mechanism) == Users::InKafka && self.is(&own.inter_broker_listener) {
             let sentence = "the first broker could not log in, because only running brokers can store SCRAM users";
             let fix = "take `plain`, or TLS with `clientAuth: required`, or another kafka.interBrokerListener";
             self.error("scram-between-brokers", &key, sentence, fix, findings);

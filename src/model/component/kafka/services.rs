@@ -4,110 +4,79 @@ use kube_verdict::text::dns_subdomain;
 use serde_json::{Map, Value, json};
 
 use super::advertise::Listeners;
+use super::node_ports::check_node_ports;
 use super::passthrough::{self, Routed};
+use super::{COMPONENT, shared};
 use crate::model::part::format::is_host;
-use crate::model::part::listener::{BrokerHosts, BrokerNodePorts, Listener};
+use crate::model::part::listener::{BrokerHosts, Listener};
 use crate::model::resolved::{
-    Audience, Context, Endpoint, Instance, NamedPort, TemplateObject, service_fields, service_port,
+    Audience, Context, Endpoint, Instance, NamedPort, Node, Pool, TemplateObject, service_fields, service_port,
 };
 
 /// The template of a Service for clients outside the cluster.
 const BROKER_SERVICE: &str = "service-broker.yaml";
 
 /// Adds the objects through which clients outside the cluster reach each exposed listener, and the addresses for
-/// clients.
-pub fn expose(context: &Context, instance: &mut Instance, listeners: &Listeners, findings: &mut Findings) {
+/// clients. `instances` are those of the pools; the first one gets what belongs to no single broker.
+pub fn expose(context: &Context, instances: &mut [Instance], listeners: &Listeners, findings: &mut Findings) {
+    let mut node_ports = IndexMap::new();
     for (key, name, listener) in listeners.iter() {
         let path = ["kafka", "listeners", key, "expose"];
+        let pools = context.facts.cluster.pools_of(&COMPONENT).enumerate().filter(|(_, pool)| pool.roles.is_broker);
+        let brokers: Vec<(usize, ExposedBroker)> = pools
+            .flat_map(|(at, pool)| {
+                pool.nodes.iter().map(move |node| (at, ExposedBroker { context, listeners, key, listener, pool, node }))
+            })
+            .collect();
         let ways = listener.expose.ways();
         if ways.len() > 1 {
             let fix = format!("keep one of {} and set the rest to null", ways.join(" and "));
             context.error(findings, "two-exposures", &path, "this listener is exposed in more than one way", fix);
-        } else if let Some(node_port) = &listener.expose.node_port {
-            check_node_ports(context, instance, node_port, listeners.first_port(listener).is_some(), &path, findings);
+        } else if let Some(ports) = &listener.expose.node_port {
+            check_node_ports(context, listeners, (key, listener), ports, &mut node_ports, findings);
         } else if let Some(hosts) = listener.expose.hosts(listener.port) {
             check_hosts(context, listener, &hosts, &path, findings);
         }
+        let Some(main) = instances.first_mut() else { return };
         if ways.is_empty() {
-            let broker = |ordinal| ExposedBroker { context, instance, listeners, key, listener, ordinal };
-            let own = (0..instance.replicas).map(broker).filter(ExposedBroker::has_own_host);
-            let own: Vec<String> = own.map(|broker| broker.address()).collect();
-            if own.len() < instance.replicas as usize {
-                let address = format!("{}:{}", context.host(&instance.name), listener.port.0);
-                instance.endpoints.push(endpoint(Audience::Inside, address, &name, listener));
+            let own = brokers.iter().filter(|(_, broker)| broker.has_own_host());
+            let own: Vec<String> = own.map(|(_, broker)| broker.address()).collect();
+            if own.len() < brokers.len() {
+                let address = format!("{}:{}", context.host(&main.name), listener.port.0);
+                main.endpoints.push(endpoint(Audience::Inside, address, &name, listener));
             }
-            instance.endpoints.extend(own.into_iter().map(|own| endpoint(Audience::Outside, own, &name, listener)));
+            main.endpoints.extend(own.into_iter().map(|own| endpoint(Audience::Outside, own, &name, listener)));
             continue;
         }
         let mut routed: Vec<Routed> = Vec::new();
-        if let Some((service, address)) = bootstrap(instance, key, listener) {
+        if let Some((service, address)) = bootstrap(context, main, key, listener) {
             routed.push(Routed::new(&address, &service));
-            instance.objects.push(service);
-            instance.endpoints.push(endpoint(Audience::Outside, address, &name, listener));
+            main.objects.push(service);
+            main.endpoints.push(endpoint(Audience::Outside, address, &name, listener));
         }
         let mut addresses: IndexMap<String, u32> = IndexMap::new();
-        for ordinal in 0..instance.replicas {
-            let broker = ExposedBroker { context, instance, listeners, key, listener, ordinal };
-            let (service, address) = (broker.service(), broker.address());
-            instance.exposed.push(listeners.first_port(listener).map_or(listener.port.0, |first| first + ordinal));
+        for (at, broker) in &brokers {
+            let instance = &mut instances[*at];
+            let (service, address) = (broker.service(instance), broker.address());
+            instance.exposed.push(broker.own_port().unwrap_or(listener.port.0));
             routed.push(Routed::new(&address, &service));
             instance.objects.push(service);
-            if let Some(other) = addresses.insert(address.clone(), ordinal)
+            if let Some(other) = addresses.insert(address.clone(), broker.node.id)
                 && !address.starts_with(':')
             {
-                let id = |ordinal| context.values.kafka.node_ids.first.0 + ordinal;
-                let sentence = format!("brokers {} and {} would both advertise {address}", id(other), id(ordinal));
+                let sentence = format!("brokers {other} and {} would both advertise {address}", broker.node.id);
                 let fix = "give each a host of its own: `{id}` in the host stands for the broker's id";
                 context.error(findings, "shared-address", &path, sentence, fix);
                 break;
             }
-            instance.endpoints.push(endpoint(Audience::Outside, address, &name, listener));
+            instances[0].endpoints.push(endpoint(Audience::Outside, address, &name, listener));
         }
-        passthrough::add(instance, key, listener, &routed);
+        passthrough::add(&mut instances[0], key, listener, &routed);
     }
 }
 
 fn endpoint(audience: Audience, address: String, name: &str, listener: &Listener) -> Endpoint {
     Endpoint { component: "kafka".into(), audience, address, purpose: name.into(), protocol: listener.protocol() }
-}
-
-/// Reports node ports that Kubernetes would refuse. `differs` is true if each broker listens on another port.
-fn check_node_ports(
-    context: &Context,
-    instance: &Instance,
-    ports: &BrokerNodePorts,
-    differs: bool,
-    path: &[&str],
-    findings: &mut Findings,
-) {
-    let last = ports.first.0 + instance.replicas - 1;
-    if last > 32767 {
-        let path = [path, &["nodePort", "first"]].concat();
-        let sentence = format!("{} brokers from {} on end at node port {last}", instance.replicas, ports.first.0);
-        let fix = format!("begin at {} or lower: node ports end at 32767", 32768 - instance.replicas);
-        context.error(findings, "node-port-range", &path, sentence, fix);
-    }
-    if let Some(bootstrap) = ports.bootstrap {
-        let path = [path, &["nodePort", "bootstrap"]].concat();
-        if (ports.first.0..=last).contains(&bootstrap.0) {
-            let sentence = format!("node port {} leads to a single broker already", bootstrap.0);
-            let fix = format!("take one outside of {} to {last}", ports.first.0);
-            context.error(findings, "bootstrap-port", &path, sentence, fix);
-        } else if differs {
-            let sentence = "no node port can lead to all brokers, because each listens on a port of its own";
-            let fix = "remove it, or use `naming.style: cpgen`";
-            context.error(findings, "bootstrap-port", &path, sentence, fix);
-        }
-    }
-    let advertise = &ports.advertise;
-    if advertise.host_ip.is_some() && !advertise.host.is_empty() {
-        let path = [path, &["nodePort", "advertise"]].concat();
-        let fix = "keep hostIP or host and set the other to null";
-        context.error(findings, "two-addresses", &path, "brokers cannot advertise two hosts", fix);
-    }
-    if !advertise.host.is_empty() {
-        check_host(context, &advertise.host, &[path, &["nodePort", "advertise", "host"]].concat(), findings);
-    }
 }
 
 /// Checks the hosts of brokers, and that clients can say which one they want.
@@ -148,7 +117,12 @@ fn check_hosts(context: &Context, listener: &Listener, hosts: &BrokerHosts, path
 }
 
 /// Returns the Service that leads to any broker, for the first connection of clients, and its address.
-fn bootstrap(instance: &Instance, key: &str, listener: &Listener) -> Option<(TemplateObject, String)> {
+fn bootstrap(
+    context: &Context,
+    instance: &Instance,
+    key: &str,
+    listener: &Listener,
+) -> Option<(TemplateObject, String)> {
     let mut port = service_port(instance, &NamedPort::new(key, listener.port.0));
     let (host, number) = match (&listener.expose.node_port, listener.expose.hosts(listener.port)) {
         (Some(node_port), _) => {
@@ -166,7 +140,7 @@ fn bootstrap(instance: &Instance, key: &str, listener: &Listener) -> Option<(Tem
         file: format!("service-{key}-bootstrap.yaml"),
         name: format!("{}-{key}-bootstrap", instance.name),
         annotations: instance.annotated(&annotations),
-        ..instance.object(BROKER_SERVICE, outer_fields(listener, json!(instance.selector), port))
+        ..instance.object(BROKER_SERVICE, outer_fields(listener, json!(shared::selector(context, instance)), port))
     };
     Some((service, format!("{host}:{number}")))
 }
@@ -218,40 +192,45 @@ pub fn check_host(context: &Context, template: &str, path: &[&str], findings: &m
 /// One broker, and a listener on which clients reach it by an address of its own.
 struct ExposedBroker<'a> {
     context: &'a Context<'a>,
-    instance: &'a Instance,
     listeners: &'a Listeners<'a>,
     /// The name of the listener in the values.
     key: &'a str,
     listener: &'a Listener,
-    ordinal: u32,
+    pool: &'a Pool,
+    node: &'a Node,
 }
 
 impl ExposedBroker<'_> {
-    fn id(&self) -> u32 {
-        self.context.values.kafka.node_ids.first.0 + self.ordinal
+    fn node_port(&self) -> Option<i64> {
+        Some(self.listeners.node_port(self.listener.expose.node_port.as_ref()?, self.node.id))
+    }
+
+    /// The port on which only this broker listens, if each has another one.
+    fn own_port(&self) -> Option<u32> {
+        u32::try_from(self.node_port()?).ok().filter(|_| self.listeners.has_own_ports(self.listener))
     }
 
     /// Replaces `{id}` and `{ordinal}`.
     fn filled(&self, template: &str) -> String {
-        template.replace("{id}", &self.id().to_string()).replace("{ordinal}", &self.ordinal.to_string())
+        template.replace("{id}", &self.node.id.to_string()).replace("{ordinal}", &self.node.ordinal.to_string())
     }
 
     /// True if the values name the host that this broker advertises, whatever leads there.
     fn has_own_host(&self) -> bool {
-        let broker = self.context.values.kafka.brokers.get(&self.id().to_string());
+        let broker = self.context.values.kafka.brokers.get(&self.node.id.to_string());
         broker.and_then(|broker| broker.advertise.get(self.key)).is_some_and(|own| !own.host.is_empty())
     }
 
     /// Returns the Service that leads to this broker only.
-    fn service(&self) -> TemplateObject {
-        let ExposedBroker { instance, listener, ordinal, .. } = *self;
+    fn service(&self, instance: &Instance) -> TemplateObject {
+        let (listener, ordinal) = (self.listener, self.node.ordinal);
         let mut port = service_port(instance, &NamedPort::new(self.key, listener.port.0));
-        let first = self.listeners.first_port(listener);
-        if let Some(first) = first {
-            port["targetPort"] = (first + ordinal).into();
+        let own_port = self.own_port();
+        if let Some(own) = own_port {
+            port["targetPort"] = own.into();
         }
-        if let Some(node_port) = &listener.expose.node_port {
-            port["nodePort"] = (node_port.first.0 + ordinal).into();
+        if let Some(node_port) = self.node_port() {
+            port["nodePort"] = node_port.into();
         }
         let mut fields = outer_fields(listener, pod_selector(instance, ordinal), port);
         // A broker leads partitions before the roll gate makes it Ready, so clients must already reach it.
@@ -259,7 +238,7 @@ impl ExposedBroker<'_> {
         // Clients of the old chart connect to any node, which forwards them.
         if let Some(node_port) = &listener.expose.node_port
             && node_port.advertise.host.is_empty()
-            && first.is_none()
+            && own_port.is_none()
         {
             fields.insert("externalTrafficPolicy".into(), "Local".into());
         }
@@ -271,7 +250,7 @@ impl ExposedBroker<'_> {
             annotations.map(|(name, value)| (name.clone(), filled(value))).collect();
         TemplateObject {
             file: format!("service-{}-{ordinal}.yaml", self.key),
-            name: match first {
+            name: match own_port {
                 Some(_) => format!("{}-{ordinal}-nodeport", instance.name),
                 None => format!("{}-{}-{ordinal}", instance.name, self.key),
             },
@@ -282,16 +261,13 @@ impl ExposedBroker<'_> {
 
     /// Returns the address that clients outside the cluster connect to.
     fn address(&self) -> String {
-        let ExposedBroker { context, instance, listener, ordinal, .. } = *self;
-        let broker = context.values.kafka.brokers.get(&self.id().to_string());
-        let advertised = self.listeners.advertised(context, instance, (self.key, listener), broker);
-        let host = self.filled(&advertised.host).replace("{hostIP}", &format!("<node of {}-{ordinal}>", instance.name));
-        let port = match &listener.expose.node_port {
-            Some(BrokerNodePorts { first, .. }) => {
-                advertised.port.replace(&format!("{{{}+ordinal}}", first.0), &(first.0 + ordinal).to_string())
-            }
-            None => advertised.port,
-        };
+        let ExposedBroker { context, listener, pool, node, .. } = *self;
+        let broker = context.values.kafka.brokers.get(&node.id.to_string());
+        let advertised = self.listeners.advertised(pool, (self.key, listener), broker);
+        let host_ip = format!("<node of {}-{}>", pool.stateful_set, node.ordinal);
+        let host = self.filled(&advertised.host).replace("{hostIP}", &host_ip);
+        let port = self.node_port().filter(|_| advertised.port.starts_with('{'));
+        let port = port.map_or(advertised.port, |port| port.to_string());
         format!("{host}:{port}")
     }
 }

@@ -2,8 +2,8 @@ use indexmap::IndexMap;
 use kube_verdict::schema::Minor;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
+use super::pool::PoolSettings;
 use crate::model::part::authorization::Authorization;
 use crate::model::part::disk::Disk;
 use crate::model::part::format::{NodeId, Port, Replicas, Seconds};
@@ -11,6 +11,7 @@ use crate::model::part::listener::Listener;
 use crate::model::part::placement::Placement;
 use crate::model::part::probe::{Probe, Probes};
 use crate::model::part::resources::Resources;
+use crate::model::part::role::Role;
 use crate::model::part::settings::component;
 use crate::model::part::workload::{Rollout, Workload};
 
@@ -33,6 +34,8 @@ component! {
         min_ready_seconds: Seconds(30),
         ..Workload::default()
     },
+    /// `process.roles`. With `[broker, controller]` these pods are combined nodes, and there are no separate controllers.
+    roles: Vec<Role> = vec![Role::Broker],
     /// Broker ids (`node.id`).
     node_ids: NodeIds = NodeIds { first: NodeId(0) },
     /// Disks by name. Each broker has a claim for every disk and stores data on all of them (`log.dirs`). `disk0: null`
@@ -51,12 +54,12 @@ component! {
     authorization: Option<Authorization> = None,
     /// Settings for single brokers, by broker id.
     brokers: IndexMap<String, Broker> = IndexMap::new(),
-    /// Reserved: cpgen cannot render several StatefulSets of brokers yet.
-    pools: IndexMap<String, Value> = IndexMap::new(),
+    /// Further StatefulSets of nodes, by name. They inherit the settings of this section. With pools, `replicas` may be 0 here.
+    pools: IndexMap<String, PoolSettings> = IndexMap::new(),
     /// The source of `broker.rack`. Kafka uses racks to spread replicas over zones.
     rack: Rack = Rack { from: RackSource::TopologyLabel },
-    /// Protects partitions while brokers restart. A restarted broker becomes Ready only when no reachable broker has
-    /// under-replicated partitions, and a broker does not stop while another one is down.
+    /// Protects partitions while brokers restart. A restarted broker becomes Ready only when it has caught up,
+    /// and a broker does not stop while another one is down.
     roll_gate: RollGate = RollGate::default(),
     /// How the StatefulSet starts and replaces pods.
     rollout: Rollout = Rollout::default(),
@@ -138,8 +141,8 @@ pub enum RackSource {
     None,
 }
 
-/// After a restart a broker becomes Ready only when no reachable broker has under-replicated partitions. From then on
-/// an open port is enough. A broker that is told to stop waits while another one is down.
+/// After a restart a broker becomes Ready when no reachable broker has under-replicated partitions, or its own
+/// replicas have been in sync for 30 seconds. From then on an open port is enough. A broker that is told to stop waits while another one is down.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct RollGate {
@@ -155,10 +158,19 @@ pub struct RollGate {
     /// Seconds that a stopping broker waits at most for another one that is down or catching up. 0: it does not wait.
     /// Keep it at least 60 seconds below `kafka.terminationGracePeriodSeconds`.
     pub hold_seconds: Seconds,
+    /// Seconds that a stopping node of `kafka.pools` waits at most while partitions are under-replicated or the quorum needs it.
+    /// They are added to its grace period.
+    pub pool_hold_seconds: Seconds,
 }
 
 impl Default for RollGate {
     fn default() -> RollGate {
-        RollGate { enabled: true, port: Port(7777), give_up_after_seconds: None, hold_seconds: Seconds(180) }
+        RollGate {
+            enabled: true,
+            port: Port(7777),
+            give_up_after_seconds: None,
+            hold_seconds: Seconds(180),
+            pool_hold_seconds: Seconds(3600),
+        }
     }
 }

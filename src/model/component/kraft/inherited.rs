@@ -90,6 +90,11 @@ pub fn secrets(context: &Context) -> Vec<(String, SecretKey)> {
 
 /// Warns of properties that controllers need and cpgen cannot copy.
 pub fn check(context: &Context, findings: &mut Findings) {
+    check_pools(context, findings);
+    // Pools have all of `kafka.config`.
+    if context.facts.cluster.controller_pools().any(|pool| pool.component != super::COMPONENT.name) {
+        return;
+    }
     let (brokers, controllers) = (&context.values.kafka, context.values.kraft.workload());
     let plain = brokers.config.iter().map(|(name, value)| ("config", name, value.as_str()));
     let secret = brokers.config_from_secrets.keys().map(|name| ("configFromSecrets", name, ""));
@@ -97,6 +102,24 @@ pub fn check(context: &Context, findings: &mut Findings) {
         if let Some(fix) = fix(context, &controllers, name, value) {
             let sentence = format!("controllers read `{}` from their own file, and do not get it", excerpt(name));
             context.warning(findings, "controller-property", &["kafka", section, name], sentence, fix);
+        }
+    }
+}
+
+/// Warns of properties that controllers enforce for the whole cluster, and that only one pool has.
+fn check_pools(context: &Context, findings: &mut Findings) {
+    let shared = &context.values.kafka.config;
+    for pool in context.facts.cluster.pools.iter().filter(|pool| pool.name.is_some()) {
+        let own = pool.workload.config.iter().filter(|(name, value)| shared.get(*name) != Some(value));
+        for (name, _) in own.filter(|(name, _)| is_in(ENFORCED, name)) {
+            let sentence = format!("controllers enforce `{}` for the whole cluster, not for one pool", excerpt(name));
+            context.warning(
+                findings,
+                "controller-property",
+                &pool.path(&["config", name]),
+                sentence,
+                "move it to kafka.config",
+            );
         }
     }
 }

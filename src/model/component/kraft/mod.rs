@@ -8,28 +8,31 @@ mod step;
 pub use quorum::{MetadataVersion, Quorum};
 
 use indexmap::IndexMap;
+use kafka_verdict::dialect::cpgen as dialect;
 use kafka_verdict::property::Server;
 use kube_verdict::source::Findings;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::model::component::derived::{refuse_derived, statefulset_strategy};
+use crate::model::component::derived::{hold_for_quorum, refuse_derived, statefulset_strategy};
 use crate::model::component::{Component, License};
 use crate::model::part::disk::Disk;
 use crate::model::part::format::{self, ClusterId, NodeId, Replicas, Seconds};
+use crate::model::part::listener::{CONTROLLER_PORT, Listener};
 use crate::model::part::placement::Placement;
 use crate::model::part::probe::{Probe, Probes};
 use crate::model::part::resources::{HeapRule, Resources};
+use crate::model::part::role::Role;
 use crate::model::part::settings::component;
-use crate::model::part::version::PlatformVersion;
 use crate::model::part::workload::{NetworkPolicySettings, PodManagement, Rollout, Workload};
 use crate::model::resolved::{
-    ANONYMOUS, AUTHORIZED, Audience, Authorizer, CONTROLLER_LISTENER, Context, Controllers, Endpoint, Files, Handler,
-    Instance, InstancePlan, Java, NamedPort, Properties, STATEFUL_SET, authorize, enable_migration, enterprise, env,
-    telemetry, telemetry_secrets, topic_defaults,
+    ANONYMOUS, AUTHORIZED, Audience, Authorizer, CONTROLLER_LISTENER, CONTROLLER_PORT_NAME, Context, ControllerRole,
+    Controllers, Endpoint, Files, Handler, Instance, InstancePlan, Java, NamedPort, Pool, Properties, Roles,
+    STATEFUL_SET, authorize, enable_migration, enterprise, env, telemetry, telemetry_secrets, topic_defaults,
 };
 use crate::model::section::Metadata;
+use crate::model::values::Values;
 
 component! {
     /// The KRaft controllers.
@@ -132,7 +135,7 @@ pub const COMPONENT: Component = Component {
 };
 
 /// The port of the controllers' listener.
-pub const PORT: u32 = 9093;
+pub const PORT: u32 = CONTROLLER_PORT;
 
 const DERIVED: &[(&str, &str)] = &[
     ("process.roles", "nothing: these pods are controllers only"),
@@ -150,38 +153,53 @@ const DERIVED: &[(&str, &str)] = &[
 
 const AUTHORIZER: &str = "authorizer.class.name";
 
+/// Returns the pool of separate controllers.
+pub(crate) fn pool(values: &Values) -> Pool {
+    let own = &values.kraft;
+    let storage = IndexMap::from([("metadata".to_owned(), own.storage.metadata.clone())]);
+    Pool::new(values, &COMPONENT, None, Roles::of(&[Role::Controller]), own.node_ids.first, storage, own.workload())
+}
+
 fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
-    let own = &context.values.kraft;
     let mut all: Vec<Instance> = migration::job(context, findings).into_iter().collect();
-    if context.values.kafka.enabled && context.facts.controllers.is_some() {
+    let Some(controllers) = &context.facts.controllers else { return all };
+    if context.values.kafka.enabled {
         inherited::check(context, findings);
     }
-    if let Some(controllers) = &context.facts.controllers
-        && own.enabled
-        && context.wants_quorum("kraft")
-    {
-        all.extend(quorum::jobs(context, controllers, findings));
-        all.push(controller(context, controllers, findings));
+    let cluster = &context.facts.cluster;
+    if let Some(first) = cluster.controller_pools().next().filter(|_| context.wants_quorum("kraft")) {
+        all.extend(quorum::jobs(context, controllers, first, findings));
+        for pool in cluster.pools_of(&COMPONENT) {
+            all.extend(
+                ControllerRole::of(context, pool).map(|role| controller(context, controllers, pool, &role, findings)),
+            );
+        }
     }
     all
 }
 
-fn controller(context: &Context, controllers: &Controllers, findings: &mut Findings) -> Instance {
+fn controller(
+    context: &Context,
+    controllers: &Controllers,
+    pool: &Pool,
+    role: &ControllerRole,
+    findings: &mut Findings,
+) -> Instance {
     let own = &context.values.kraft;
-    let workload = own.workload();
-    let version = context.version(&own.version);
+    let workload = &pool.workload;
+    let version = context.version(&workload.version);
     let plan = InstancePlan {
         component: &COMPONENT,
         section: vec!["kraft"],
         role: "controller",
         cluster: None,
-        workload: &workload,
+        workload,
         repository: context.kafka_image(),
         tag: version.0.clone(),
         java: Java { prefix: "KAFKA", heap: HeapRule { percent: 75, at_most: 8 << 30 }, log4j2: version.has_log4j2() },
-        ports: vec![NamedPort::new("controller", PORT)],
-        probes: [Handler::Tcp("controller"), Handler::Tcp("controller"), Handler::Tcp("controller")],
-        env: environment(own, &controllers.cluster_id),
+        ports: vec![NamedPort::new(CONTROLLER_PORT_NAME, PORT)],
+        probes: [CONTROLLER_PORT_NAME; 3].map(Handler::Tcp),
+        env: environment(own, pool, &controllers.cluster_id),
         update_strategy: statefulset_strategy(&own.rollout),
     };
     refuse_derived(context, &plan, DERIVED, findings);
@@ -200,7 +218,6 @@ fn controller(context: &Context, controllers: &Controllers, findings: &mut Findi
         let sentence = "controllers must start together, because a quorum needs more than half of them";
         context.error(findings, "ordered-quorum", &path, sentence, "remove it: `Parallel` is the default");
     }
-    let is_dynamic = own.quorum.is_dynamic();
     let mut instance = Instance::new(context, &plan);
     instance.secrets.extend(telemetry_secrets(context));
     instance.secrets.extend(inherited::secrets(context));
@@ -210,19 +227,23 @@ fn controller(context: &Context, controllers: &Controllers, findings: &mut Findi
     }
     let mut config = Files::default();
     config
-        .properties("controller.properties", &properties(context, controllers, &version, &workload.config))
-        .text("pod.properties", pod(own, controllers))
-        .file("start.sh", if is_dynamic { "kraft/start-dynamic.sh" } else { "kraft/start.sh" })
+        .properties("controller.properties", &properties(context, controllers, pool, role))
+        .text(dialect::POD_FILE, pod(role))
+        .file("start.sh", role.start_script())
         .file("functions.sh", "part/functions.sh")
+        .file("node.sh", "part/node.sh")
         .text(plan.java.log4j_file(), plan.java.log4j(&workload.logging));
-    instance.storage.disk("metadata", "/var/lib/kafka/metadata", &own.storage.metadata);
-    let mut live = Files::default();
-    if own.format_guard.enabled {
-        config.file("jolokia.sh", "part/jolokia.sh").file("jolokia-access.xml", "part/jolokia-access.xml");
-        let own_brokers = context.facts.kafka.as_ref().filter(|kafka| !kafka.external);
-        let brokers = own_brokers.map(|kafka| kafka.hosts.as_slice()).unwrap_or_default();
-        live.addresses("quorum", &controllers.hosts).addresses("brokers", brokers);
+    for (name, disk) in &pool.storage {
+        instance.storage.disk(name, &Pool::mount_path(name), disk);
     }
+    let mut live = Files::default();
+    role.add_format_guard(&mut config, &mut live);
+    if role.has_format_guard() {
+        let own_brokers = context.facts.kafka.as_ref().filter(|kafka| !kafka.external);
+        live.addresses("brokers", own_brokers.map(|kafka| kafka.hosts.as_slice()).unwrap_or_default());
+    }
+    live.file("jolokia.sh", "part/jolokia.sh");
+    hold_for_quorum(&mut instance, &mut live, &controllers.hosts);
     instance.add_files(context, &plan, config, live, findings);
     instance.add_objects(&plan, STATEFUL_SET);
     if own.format_guard.enabled {
@@ -233,49 +254,35 @@ fn controller(context: &Context, controllers: &Controllers, findings: &mut Findi
         audience: Audience::Inside,
         address: format!("{}:{PORT}", context.host(&instance.name)),
         purpose: CONTROLLER_LISTENER.into(),
-        protocol: "PLAINTEXT",
+        protocol: Listener::of_controllers().protocol(),
     });
     instance
 }
 
-fn environment(own: &Kraft, cluster_id: &str) -> Vec<Value> {
-    let mut list = vec![env("CPGEN_CLUSTER_ID", cluster_id), env("CPGEN_FIRST_ID", own.node_ids.first.0)];
+fn environment(own: &Kraft, pool: &Pool, cluster_id: &str) -> Vec<Value> {
+    let mut list = vec![env(dialect::CLUSTER_ID, cluster_id), env(dialect::FIRST_ID, pool.ids.start)];
     if own.format_guard.enabled {
         list.push(env("CPGEN_JOLOKIA_PORT", own.format_guard.port.0));
     }
     list
 }
 
-/// Returns `pod.properties`. Controllers that join tell the others their address, which must outlive the pod.
-fn pod(own: &Kraft, controllers: &Controllers) -> String {
-    let service = controllers.hosts.first().and_then(|host| host.split_once('.'));
-    match service.filter(|_| own.quorum.is_dynamic()) {
-        Some((_, service)) => {
-            format!("node.id={{id}}\nadvertised.listeners={CONTROLLER_LISTENER}://{{pod}}.{service}\n")
-        }
-        None => "node.id={id}\n".to_owned(),
-    }
+/// Returns `pod.properties`.
+fn pod(role: &ControllerRole) -> String {
+    let advertised = role.advertised().map(|listener| format!("advertised.listeners={listener}\n"));
+    format!("node.id={{id}}\n{}", advertised.unwrap_or_default())
 }
 
-fn properties(
-    context: &Context,
-    controllers: &Controllers,
-    version: &PlatformVersion,
-    config: &IndexMap<String, String>,
-) -> Properties {
+fn properties(context: &Context, controllers: &Controllers, pool: &Pool, role: &ControllerRole) -> Properties {
     let mut properties = Properties::default();
     properties
-        .set("process.roles", "controller")
+        .set("process.roles", pool.roles.property())
         .set(controllers.addresses.0, &controllers.addresses.1)
         .set("controller.listener.names", CONTROLLER_LISTENER)
-        .set("listeners", format!("{CONTROLLER_LISTENER}://:{PORT}"))
-        .set("listener.security.protocol.map", format!("{CONTROLLER_LISTENER}:PLAINTEXT"))
-        .set("log.dirs", "/var/lib/kafka/metadata/logs");
-    // Also for a static quorum, because `kafka-features upgrade --release-version` makes it dynamic. A controller that loses its
-    // disk then has to join again.
-    if version.has_joining_controllers() {
-        properties.set("controller.quorum.auto.join.enable", true);
-    }
+        .set("listeners", role.bound())
+        .set("listener.security.protocol.map", Listener::of_controllers().mapped(CONTROLLER_LISTENER))
+        .set("log.dirs", pool.log_dirs().join(","));
+    role.join(&mut properties);
     if let Some(ensemble) = context.facts.ensemble.as_ref().filter(|_| context.facts.metadata.is_copied()) {
         enable_migration(context, &mut properties);
         properties.set("zookeeper.connect", &ensemble.connect);
@@ -288,6 +295,6 @@ fn properties(
     // Controllers have no logins: they see brokers as anonymous.
     authorize(context, Authorizer::Kraft, &[ANONYMOUS], &mut properties);
     inherited::properties(context, &mut properties);
-    properties.overlay(config);
+    properties.overlay(&pool.workload.config);
     properties
 }

@@ -5,7 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::step::Step;
-use crate::model::resolved::{Context, Controllers, Files, Instance, env, of_kafka};
+use crate::model::resolved::{Context, Controllers, Files, Instance, Pool, env, of_kafka};
 
 /// The kind of quorum. With `dynamic`, the number of controllers can change. For a running platform, `cpgen plan controllers`
 /// writes the way from `static` to `dynamic`.
@@ -40,11 +40,11 @@ pub enum MetadataVersion {
     Newest,
 }
 
-/// Returns the Jobs that change the quorum, or wait until it is what the values say.
-pub fn jobs(context: &Context, controllers: &Controllers, findings: &mut Findings) -> Vec<Instance> {
+/// Returns the Jobs that change the quorum, or wait until it is what the values say. `pool` is the first one with controllers.
+pub fn jobs(context: &Context, controllers: &Controllers, pool: &Pool, findings: &mut Findings) -> Vec<Instance> {
     let own = &context.values.kraft;
     if own.quorum != Quorum::Static {
-        check(context, findings);
+        check(context, pool, findings);
     }
     let members = match own.quorum {
         Quorum::Static | Quorum::Dynamic => None,
@@ -64,7 +64,7 @@ pub fn jobs(context: &Context, controllers: &Controllers, findings: &mut Finding
         let release = context.version(&context.values.kafka.version);
         let (major, minor) = release.minor();
         let env = vec![
-            env("CPGEN_FIRST_CONTROLLER", own.node_ids.first.0),
+            env("CPGEN_FIRST_CONTROLLER", pool.ids.start),
             env("CPGEN_PLATFORM_RELEASE", format!("{major}.{minor}")),
             env("CPGEN_KAFKA_RELEASE", of_kafka(&release)),
         ];
@@ -85,14 +85,19 @@ fn check_version(context: &Context, findings: &mut Findings) {
 }
 
 /// Reports settings without which controllers cannot join a quorum.
-fn check(context: &Context, findings: &mut Findings) {
+fn check(context: &Context, pool: &Pool, findings: &mut Findings) {
     const RULE: &str = "cannot-join";
     let own = &context.values.kraft;
-    let version = context.version(&own.version);
+    let version = context.version(&pool.workload.version);
     if !version.has_joining_controllers() {
         let sentence = format!("controllers of {} cannot join a quorum by themselves", version.0);
         let fix = "remove it, or take version 8.2.1 or later";
         context.error(findings, RULE, &["kraft", "quorum"], sentence, fix);
+    }
+    if own.quorum == Quorum::Changing && context.facts.cluster.controller_pools().count() > 1 {
+        let sentence = "the Job that removes voters cannot follow controllers in several pools";
+        let fix = "write `dynamic`, and remove stopped voters with `kafka-metadata-quorum remove-controller`";
+        context.error(findings, "not-yet", &["kraft", "quorum"], sentence, fix);
     }
     if !own.format_guard.enabled {
         let sentence = "a controller with an empty disk could not tell if it belongs to a cluster";

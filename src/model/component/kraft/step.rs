@@ -50,6 +50,7 @@ impl Step<'_> {
             .file("start.sh", self.script)
             .file("functions.sh", "part/functions.sh")
             .file("complete.sh", "kraft/complete.sh")
+            .file("stopped.sh", "kraft/stopped.sh")
             .text("stage", format!("{}\n", self.stage));
         instance.add_config_map("configmap.yaml", "config", self.files, false);
         instance.storage.mount("tmp", "/tmp", true, json!({ "emptyDir": {} }));

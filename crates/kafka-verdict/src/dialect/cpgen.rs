@@ -1,0 +1,56 @@
+//! How cpgen configures its pods. cpgen renders with the same constants.
+
+use kube_verdict::diff::Id;
+use kube_verdict::pod::items;
+use serde_json::Value;
+
+use crate::platform::process::{Process, secret_value};
+
+/// The variable with the id of the first node of a StatefulSet.
+pub const FIRST_ID: &str = "CPGEN_FIRST_ID";
+/// The variable with Kafka's cluster id.
+pub const CLUSTER_ID: &str = "CPGEN_CLUSTER_ID";
+/// The variable with the heap, which the start script passes on.
+pub const HEAP_OPTIONS: &str = "CPGEN_HEAP_OPTS";
+/// The pod annotation with the checksum of the ConfigMaps that the pods read at startup.
+pub const CHECKSUM_ANNOTATION: &str = "cpgen.dev/config-checksum";
+/// The variable with the same checksum.
+pub const CHECKSUM_VARIABLE: &str = "CPGEN_CONFIG_CHECKSUM";
+/// The label with the name of an entry of `kafka.pools`.
+pub const POOL_LABEL: &str = "cpgen.dev/pool";
+/// The file with what only a pod knows.
+pub const POD_FILE: &str = "pod.properties";
+
+/// True for the [`POD_FILE`] of a single broker: `pod-0.properties`.
+pub(crate) fn is_of_one_pod(file: &str) -> bool {
+    file.starts_with("pod-") && file.ends_with(".properties")
+}
+
+/// Returns the section of the values that describes a Kafka node.
+pub(crate) fn section(node: &Process) -> String {
+    match node.labels().find(|(name, _)| *name == POOL_LABEL) {
+        Some((_, pool)) => format!("kafka.pools.{pool}"),
+        None if node.is_broker() => "kafka".to_owned(),
+        None => "kraft".to_owned(),
+    }
+}
+
+/// Returns the ConfigMaps that the Job of a `stage` may have. It is named after separate controllers, also if there are none.
+pub(crate) fn stage_config_maps(controllers: &Process, stage: &str) -> Vec<Id> {
+    let platform = controllers.labels().find(|(name, _)| *name == "cpgen.dev/platform");
+    let names = [Some(controllers.id.name.clone()), platform.map(|(_, name)| format!("{name}-kraft"))];
+    let id = |name| Id { group: String::new(), kind: "ConfigMap".to_owned(), name, ..controllers.id.clone() };
+    names.into_iter().flatten().map(|name| id(format!("{name}-{stage}-config"))).collect()
+}
+
+/// Returns the properties that the start script reads from Secrets: the path of each file is `SECRET/KEY/PROPERTY`.
+pub(crate) fn secrets(spec: &Value) -> impl Iterator<Item = (String, String)> {
+    let projected = items(spec, "volumes").filter_map(|volume| volume.get("projected"));
+    let secrets = projected.flat_map(|projected| items(projected, "sources")).filter_map(|one| one.get("secret"));
+    secrets.flat_map(|secret| items(secret, "items")).filter_map(|item| {
+        let [secret, key, property] = item.get("path")?.as_str()?.split('/').collect::<Vec<_>>()[..] else {
+            return None;
+        };
+        Some((property.to_owned(), secret_value(secret, key)))
+    })
+}

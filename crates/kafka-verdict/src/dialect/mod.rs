@@ -1,0 +1,3 @@
+//! The conventions of tools whose manifests do not say everything in Kafka's own terms.
+
+pub mod cpgen;

@@ -1,0 +1,113 @@
+//! The roll gate: when a restarted node is Ready, and when a node may stop.
+
+use kube_verdict::source::Findings;
+use serde_json::Value;
+
+use super::COMPONENT;
+use crate::model::part::workload::PodManagement;
+use crate::model::resolved::{Context, Files, Instance, Pool, env};
+
+/// Seconds in which only the nodes of one pool may stop. `stop.sh` has the same number.
+const TURN_SECONDS: u32 = 15;
+
+/// Seconds from the loss of a broker until leaders report under-replicated partitions, or from its return until it is Ready.
+const NOTICE_SECONDS: u32 = 20;
+
+/// Returns the variables of the gate's scripts. `port` is open while a node serves.
+pub fn environment(context: &Context, pool: &Pool, port: u32) -> Vec<Value> {
+    let gate = &context.values.kafka.roll_gate;
+    let mut list = vec![env("CPGEN_READY_PORT", port)];
+    list.extend(gate.give_up_after_seconds.map(|seconds| env("CPGEN_GATE_SECONDS", seconds.0)));
+    if gate.hold_seconds.0 > 0 {
+        list.push(env("CPGEN_HOLD_SECONDS", gate.hold_seconds.0));
+        list.extend(pool.name.as_ref().map(|_| env("CPGEN_POOL_HOLD_SECONDS", gate.pool_hold_seconds.0)));
+    }
+    list
+}
+
+/// Adds the scripts of the gate, and the hook that holds a node before it stops.
+pub fn add(context: &Context, pool: &Pool, instance: &mut Instance, live: &mut Files) {
+    let gate = &context.values.kafka.roll_gate;
+    live.file("ready.sh", "kafka/ready.sh").file("gate.sh", "kafka/gate.sh").file("jolokia.sh", "part/jolokia.sh");
+    if gate.hold_seconds.0 == 0 {
+        return;
+    }
+    live.file("stop.sh", "kafka/stop.sh");
+    instance.hold_before_stop();
+    if let Some(controllers) = context.facts.controllers.as_ref().filter(|_| pool.roles.is_controller) {
+        live.file("majority.sh", "part/majority.sh").addresses("members", &controllers.hosts);
+    }
+    if context.facts.cluster.has_named_pools() {
+        live.text("turn", turn(context, pool));
+    }
+    if pool.name.is_some() {
+        // A node that hangs is still killed after the usual time.
+        for probe in
+            [&mut instance.startup_probe, &mut instance.liveness_probe].into_iter().filter(|one| one.is_object())
+        {
+            probe["terminationGracePeriodSeconds"] = instance.termination_grace_period_seconds.max(1).into();
+        }
+        instance.termination_grace_period_seconds += gate.pool_hold_seconds.0;
+    }
+}
+
+/// Returns the number of a pool's turn, the number of turns, and the seconds for which the cluster must have been healthy.
+///
+/// The pods of `kafka` itself cannot wait long, because a longer grace period would restart them when a pool is added. So they
+/// roll first: the others wait for longer than the pause between two of them.
+fn turn(context: &Context, pool: &Pool) -> String {
+    let pools: Vec<&Pool> = context.facts.cluster.pools_of(&COMPONENT).filter(|one| !one.nodes.is_empty()).collect();
+    let turns = pools.len() as u32;
+    let quiet = match (&pool.name, pools.iter().any(|one| one.name.is_none())) {
+        (None, _) => 0,
+        (Some(_), false) => NOTICE_SECONDS,
+        (Some(_), true) => NOTICE_SECONDS + pool.workload.min_ready_seconds.0 + turns * TURN_SECONDS,
+    };
+    format!("{} {turns} {quiet}\n", pools.iter().position(|one| one.name == pool.name).unwrap_or(0))
+}
+
+/// Reports settings with which the gate would never open, or not hold.
+pub fn check(context: &Context, findings: &mut Findings) {
+    check_hold(context, findings);
+    check_order(context, findings);
+    let gate = &context.values.kafka.roll_gate;
+    let holds = gate.enabled && gate.hold_seconds.0 > 0 && gate.pool_hold_seconds.0 > 0;
+    if context.facts.cluster.has_named_pools() && !holds {
+        let sentence = "pools roll side by side, and nothing keeps them from stopping brokers at the same time";
+        let fix = "turn the gate on, with `holdSeconds` and `poolHoldSeconds` above 0";
+        context.warning(findings, "ungated-pools", &["kafka", "rollGate"], sentence, fix);
+    }
+}
+
+/// Seconds that a broker needs after the wait to hand over its partitions and close its logs.
+const SHUTDOWN_SECONDS: u32 = 60;
+
+/// Reports a `holdSeconds` so long that Kubernetes would kill brokers before they have stopped.
+fn check_hold(context: &Context, findings: &mut Findings) {
+    let own = &context.values.kafka;
+    let (hold, grace) = (own.roll_gate.hold_seconds.0, own.termination_grace_period_seconds.0);
+    if own.roll_gate.enabled && hold > 0 && hold.saturating_add(SHUTDOWN_SECONDS) > grace {
+        let sentence = format!("a broker that waits for {hold} s is killed after {grace} s, before it has stopped");
+        let fix = format!("set it to {} at most", grace.saturating_sub(SHUTDOWN_SECONDS));
+        let fix = format!("{fix}, or kafka.terminationGracePeriodSeconds to {}", hold.saturating_add(SHUTDOWN_SECONDS));
+        context.error(findings, "hold-exceeds-grace", &["kafka", "rollGate", "holdSeconds"], sentence, fix);
+    }
+}
+
+/// Reports a roll gate that would never open. After the loss of all pods, the first broker waits for replicas on other
+/// brokers, which `OrderedReady` starts only when the first one is Ready.
+fn check_order(context: &Context, findings: &mut Findings) {
+    let own = &context.values.kafka;
+    let waits = own.roll_gate.enabled && own.roll_gate.give_up_after_seconds.is_none();
+    let is_ordered = own.rollout.pod_management == PodManagement::OrderedReady;
+    let pools = || context.facts.cluster.pools_of(&COMPONENT).filter(|pool| pool.nodes.len() > 1);
+    if is_ordered && pools().any(|pool| pool.roles.is_controller) {
+        let sentence = "controllers must start together, because a quorum needs more than half of them";
+        let fix = "remove it: `Parallel` is the default";
+        context.error(findings, "ordered-quorum", &["kafka", "rollout", "podManagement"], sentence, fix);
+    } else if is_ordered && waits && pools().next().is_some() {
+        let sentence = "the first broker waits for replicas on brokers that start only when it is ready";
+        let fix = "set kafka.rollGate.giveUpAfterSeconds, or remove it: `Parallel` is the default";
+        context.error(findings, "ordered-gate", &["kafka", "rollout", "podManagement"], sentence, fix);
+    }
+}

@@ -1,0 +1,8 @@
+#!/usr/bin/env bash
+# Before this controller stops: waits until the others are a majority that has all metadata.
+set -u
+. /etc/cpgen/config/functions.sh
+. /etc/cpgen/live/jolokia.sh
+. /etc/cpgen/live/majority.sh
+
+hold 9093 is_voting
