@@ -84,9 +84,11 @@ fn scripts_pass_shellcheck() {
     let mut wrong = Vec::new();
     for (name, text) in all {
         // Scripts in a pod read others from the ConfigMap.
+        let in_folder = |folder: &str| format!("{}/", project(folder).display());
         let text = text
-            .replace("/etc/cpgen/config/functions.sh", &project("templates/part/functions.sh").display().to_string())
-            .replace("/etc/cpgen/live/gate.sh", &project("templates/kafka/gate.sh").display().to_string());
+            .replace("/etc/cpgen/live/gate.sh", &(in_folder("templates/kafka") + "gate.sh"))
+            .replace(". /etc/cpgen/config/node.sh", ". /etc/cpgen/config/functions.sh\n. /etc/cpgen/config/node.sh")
+            .replace(". /etc/cpgen/config/", &format!(". {}", in_folder("templates/part")));
         let mut shellcheck = Command::new("shellcheck")
             .args(["--shell=bash", "--severity=warning", "--external-sources", "--format=gcc", "-"])
             .stdin(Stdio::piped())

@@ -151,12 +151,14 @@ impl Pod {
         let (begin, last) = script.trim_end().rsplit_once('\n').expect("a script has lines");
         let mut words = last.split(' ');
         assert_eq!(words.next(), Some("exec"), "{last}");
-        let script = format!("kafka-storage() {{ :; }}\n{begin}");
+        let (command, file) = (words.next().expect("a command"), words.next().expect("a file"));
+        let script = format!("kafka-storage() {{ :; }}\n{begin}\nprintf '\\n%s' {file}");
         let mut bash = Command::new("bash");
         bash.args(["-c", &script]).current_dir(folder).env_clear().env("PATH", "/usr/bin:/bin").envs(&self.env);
         let output = bash.output().expect("bash runs");
         assert!(output.status.success(), "{}: {}", self.env["HOSTNAME"], String::from_utf8_lossy(&output.stderr));
-        (words.next().expect("a command").into(), folder.join(words.next().expect("a file")))
+        let printed = String::from_utf8_lossy(&output.stdout);
+        (command.into(), folder.join(printed.lines().last().expect("the path of the file")))
     }
 }
 

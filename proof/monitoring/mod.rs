@@ -12,11 +12,7 @@ use serde_json::{Value, json};
 use crate::real::prometheus::program;
 use crate::support::platform::cpgen;
 
-trials![
-    alerts_fire_in_time_and_not_without_reason,
-    service_levels_are_what_the_probe_sees,
-    dashboards_have_the_form_that_grafana_reads,
-];
+trials![dashboards_have_the_form_that_grafana_reads; long: alerts_fire_in_time_and_not_without_reason, service_levels_are_what_the_probe_sees];
 
 /// The versions of Confluent Platform whose platforms have different components.
 const PLATFORMS: [(&str, &str); 2] = [("kraft", "8.3.0"), ("zookeeper", "7.9.2")];

@@ -13,6 +13,7 @@ use super::command::{command, output, run};
 use super::files::{files_in, source};
 use super::line::Line;
 use super::{classes, debian, layers};
+use crate::real::Scope;
 
 /// One image in an archive.
 struct Image {
@@ -30,7 +31,8 @@ pub fn platform(line: Line) -> Result<PathBuf> {
     let user = json!({"User": "appuser", "WorkingDir": "/home/appuser", "Env": environment, "Cmd": ["bash"]});
     let layers = vec![base.clone(), debian::java(line)?, layers::kafka(line)?, classes::classes(line)?];
     let mut images = vec![Image { names: platform, layers, settings: user.clone() }];
-    if !monitoring.is_empty() {
+    // Prometheus and Alertmanager take long to build.
+    if !monitoring.is_empty() && Scope::is_long() {
         images.push(Image { names: monitoring, layers: vec![base, layers::monitoring()?], settings: user });
     }
     archive(line.image(), &images)

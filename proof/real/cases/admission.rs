@@ -14,8 +14,8 @@ use crate::real::stand::Stand;
 /// These cases need only a control plane.
 pub const CASES: &[Case] = &[
     Case { name: "admission::profiles", shape: Shape::ControlPlane, when: When::Newest, run: profiles },
-    Case { name: "admission::generated", shape: Shape::ControlPlane, when: When::Newest, run: generated },
-    Case { name: "admission::values_of_the_old_chart", shape: Shape::ControlPlane, when: When::Newest, run: imported },
+    Case { name: "admission::generated", shape: Shape::ControlPlane, when: When::Long, run: generated },
+    Case { name: "admission::values_of_the_old_chart", shape: Shape::ControlPlane, when: When::Long, run: imported },
     Case { name: "admission::a_wrong_object_is_refused", shape: Shape::ControlPlane, when: When::Newest, run: wrong },
 ];
 

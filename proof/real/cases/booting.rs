@@ -3,6 +3,7 @@
 use anyhow::{Context, Result, ensure};
 
 use super::{Case, Shape, Shared, When};
+use crate::real::Scope;
 use crate::real::build::Line;
 use crate::real::client::Client;
 use crate::real::cluster::api::name;
@@ -11,7 +12,7 @@ use crate::real::stand::Stand;
 
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
-    Case { name: "booting::quickstart", shape: Shape::Real(Shared::Nothing), when: When::Newest, run: quickstart },
+    Case { name: "booting::quickstart", shape: Shape::Real(Shared::Nothing), when: When::Long, run: quickstart },
     Case {
         name: "booting::zookeeper",
         shape: Shape::Real(Shared::Zookeeper),
@@ -21,7 +22,7 @@ pub const CASES: &[Case] = &[
     Case {
         name: "booting::kraft",
         shape: Shape::Real(Shared::Kraft),
-        when: When::Newest,
+        when: When::Long,
         run: |stand| boots(stand, kraft),
     },
 ];
@@ -34,9 +35,11 @@ pub fn zookeeper(stand: &Stand) -> Platform {
     of("ensemble", "zookeeper", stand, &[])
 }
 
-/// Confluent Platform 8 with KRaft: three controllers, three brokers.
+/// Confluent Platform 8 with KRaft: three controllers, three brokers. Only the long run has the images of Control Center.
 pub fn kraft(stand: &Stand) -> Platform {
-    of("kraft", "kraft", stand, &["-f", &project("proof/real/kraft.yaml")])
+    let control_center =
+        format!("controlCenter.enabled={}", Scope::from_environment().is_ok_and(|scope| scope != Scope::Core));
+    of("kraft", "kraft", stand, &["-f", &project("proof/real/kraft.yaml"), "--set", &control_center])
 }
 
 /// Returns a small version of a profile. It uses server-side apply, because client-side apply costs kubectl seconds for

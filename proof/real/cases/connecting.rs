@@ -15,7 +15,7 @@ use crate::support::platform::merged;
 
 /// These cases run on real nodes.
 pub const CASES: &[Case] =
-    &[Case { name: "connecting::files", shape: Shape::Real(Shared::Zookeeper), when: When::Newest, run: files }];
+    &[Case { name: "connecting::files", shape: Shape::Real(Shared::Zookeeper), when: When::Long, run: files }];
 
 const LINES: usize = 500;
 

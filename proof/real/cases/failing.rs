@@ -17,16 +17,11 @@ use crate::real::timeline::Timeline;
 
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
-    Case {
-        name: "failing::broker_process",
-        shape: Shape::Real(Shared::Kraft),
-        when: When::Newest,
-        run: broker_process,
-    },
+    Case { name: "failing::broker_process", shape: Shape::Real(Shared::Kraft), when: When::Long, run: broker_process },
     Case {
         name: "failing::controller_process",
         shape: Shape::Real(Shared::Kraft),
-        when: When::Newest,
+        when: When::Long,
         run: controller_process,
     },
     Case {
@@ -35,15 +30,15 @@ pub const CASES: &[Case] = &[
         when: When::LongNewest,
         run: two_disks_of_controllers,
     },
-    Case { name: "failing::node", shape: Shape::Real(Shared::Kraft), when: When::Newest, run: node },
-    Case { name: "failing::shutdown", shape: Shape::Real(Shared::Kraft), when: When::Newest, run: shutdown },
+    Case { name: "failing::node", shape: Shape::Real(Shared::Kraft), when: When::Long, run: node },
+    Case { name: "failing::shutdown", shape: Shape::Real(Shared::Kraft), when: When::Long, run: shutdown },
     Case {
         name: "failing::zookeeper_process",
         shape: Shape::Real(Shared::Zookeeper),
-        when: When::Newest,
+        when: When::Long,
         run: zookeeper_process,
     },
-    Case { name: "failing::disk", shape: Shape::Real(Shared::Zookeeper), when: When::Newest, run: disk },
+    Case { name: "failing::disk", shape: Shape::Real(Shared::Zookeeper), when: When::Long, run: disk },
 ];
 
 /// Runs a producer during `happen`. Fails if a record failed or if an acknowledged one cannot be read.

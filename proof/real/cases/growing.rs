@@ -9,12 +9,8 @@ use crate::real::stand::Stand;
 use crate::real::timeline::Timeline;
 
 /// These cases run on real nodes.
-pub const CASES: &[Case] = &[Case {
-    name: "growing::three_to_five",
-    shape: Shape::Real(Shared::Kraft),
-    when: When::Newest,
-    run: three_to_five,
-}];
+pub const CASES: &[Case] =
+    &[Case { name: "growing::three_to_five", shape: Shape::Real(Shared::Kraft), when: When::Long, run: three_to_five }];
 
 /// Two new brokers get the right IDs and addresses, and no other pod restarts. This also holds if the readiness script
 /// changes at the same time, because pods read it again.

@@ -11,6 +11,7 @@ mod judging;
 mod migrating;
 mod misfortune;
 mod mistakes;
+mod nodes;
 mod provisioning;
 mod quorum;
 mod rolling;
@@ -91,8 +92,10 @@ pub enum When {
 }
 
 impl When {
-    fn minors(self, scope: Scope) -> &'static [Minor] {
+    /// `--include-ignored` adds the long cases to a core run, on the newest version only.
+    fn minors(self, scope: Scope, arguments: &Arguments) -> &'static [Minor] {
         match (scope, self) {
+            (Scope::Core, _) if arguments.include_ignored => &[Minor::Newest],
             (Scope::Existing, _) => &[Minor::Newest],
             (Scope::All, When::Newest | When::Long) => &[Minor::Newest, Minor::Oldest],
             (Scope::Core, When::Newest) | (Scope::All, When::LongNewest) => &[Minor::Newest],
@@ -118,6 +121,7 @@ pub const CASES: &[&[Case]] = &[
     surroundings::CASES,
     misfortune::CASES,
     growing::CASES,
+    nodes::CASES,
     quorum::CASES,
     upgrading::CASES,
     migrating::CASES,
@@ -129,7 +133,7 @@ pub fn chosen(scope: Scope, arguments: &Arguments) -> Vec<(&'static Case, Minor)
     let mut all = Vec::new();
     for minor in [Minor::Newest, Minor::Oldest] {
         let cases = CASES.iter().flat_map(|cases| cases.iter());
-        all.extend(cases.filter(|case| case.when.minors(scope).contains(&minor)).map(|case| (case, minor)));
+        all.extend(cases.filter(|case| case.when.minors(scope, arguments).contains(&minor)).map(|case| (case, minor)));
     }
     all.retain(|(case, minor)| is_wanted(&title(case, *minor), arguments));
     all.retain(|(case, _)| Part::of_process().is_none_or(|part| part == case.shape.part()));
@@ -137,6 +141,9 @@ pub fn chosen(scope: Scope, arguments: &Arguments) -> Vec<(&'static Case, Minor)
     all.sort_by_key(|(case, minor)| (*minor == Minor::Oldest, case.shape));
     all
 }
+
+/// The cases that run the Prometheus Operator.
+const WITH_OPERATOR: [&str; 4] = ["watching::", "alerting::", "rolling::kraft", "rolling::zookeeper"];
 
 /// Builds everything that these cases need, so that nothing is built while a case runs.
 pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
@@ -156,9 +163,11 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
             Shape::Real(_) => {
                 build::coredns()?;
                 build::store()?;
-                build::go::build("prometheus-operator")?;
             }
         }
+    }
+    if chosen.iter().any(|(case, _)| WITH_OPERATOR.iter().any(|start| case.name.starts_with(start))) {
+        build::go::build("prometheus-operator")?;
     }
     Ok(())
 }

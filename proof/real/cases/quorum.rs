@@ -24,7 +24,7 @@ pub const CASES: &[Case] = &[
     Case {
         name: "quorum::dynamic",
         shape: Shape::Real(Shared::Nothing),
-        when: When::Newest,
+        when: When::Long,
         run: |stand| {
             let platform = started(stand, "dynamic")?;
             changes(stand, &platform, |_| Ok(()), most_disks)

@@ -24,7 +24,7 @@ pub const CASES: &[Case] = &[
     Case {
         name: "rolling::kraft",
         shape: Shape::Real(Shared::Kraft),
-        when: When::Newest,
+        when: When::Long,
         run: |stand| rolls(stand, kraft),
     },
     Case {

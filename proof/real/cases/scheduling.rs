@@ -16,7 +16,7 @@ use crate::real::stand::Stand;
 use crate::real::timeline::Timeline;
 
 const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case {
-    Case { name, shape: Shape::Simulated, when: When::Newest, run }
+    Case { name, shape: Shape::Simulated, when: When::Long, run }
 }
 
 /// These cases run on simulated nodes.

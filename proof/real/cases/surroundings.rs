@@ -15,7 +15,7 @@ use crate::real::stand::Stand;
 
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
-    Case { name: "surroundings::tools_in_pods", shape: Shape::Real(Shared::Kraft), when: When::Newest, run: tools },
+    Case { name: "surroundings::tools_in_pods", shape: Shape::Real(Shared::Kraft), when: When::Long, run: tools },
     Case {
         name: "surroundings::taken_node_port",
         shape: Shape::Real(Shared::Kraft),

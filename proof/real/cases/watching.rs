@@ -22,13 +22,13 @@ pub const CASES: &[Case] = &[
     Case {
         name: "watching::kraft",
         shape: Shape::Real(Shared::Kraft),
-        when: When::Newest,
+        when: When::Long,
         run: |stand| scrape(stand, kraft, KRAFT),
     },
     Case {
         name: "watching::zookeeper",
         shape: Shape::Real(Shared::Zookeeper),
-        when: When::Newest,
+        when: When::Long,
         run: |stand| scrape(stand, zookeeper, ZOOKEEPER),
     },
 ];
