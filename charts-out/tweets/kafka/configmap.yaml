@@ -291,6 +291,7 @@ data:
       [ -f "$config/$name" ] || name=controller.properties
       [ -f "$pod_file" ] || pod_file=$config/pod.properties
       [ -f "$own" ] || own=
+      # shellcheck disable=SC2034 # for the caller
       properties=/tmp/$name
       if [ -n "${CPGEN_READY_PORT:-}" ] && falls_back "$config/$name" ${own:+"$own"}; then
         echo "this node has failed to start while another one is down: it starts with the properties that it was last Ready with"

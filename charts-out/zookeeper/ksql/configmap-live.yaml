@@ -29,6 +29,7 @@ data:
     . /etc/cpgen/live/jolokia.sh
 
     # The topic is one that its server would create with too few replicas, and that must exist therefore.
+    # shellcheck disable=SC2034 # jolokia.sh reads the port
     read -r CPGEN_JOLOKIA_PORT topic </etc/cpgen/live/degraded
     is_known=
     while read -r peer; do
