@@ -54,6 +54,12 @@ impl Platform {
         self
     }
 
+    /// Returns the platform with plain `kubectl apply`.
+    pub fn client_side(mut self) -> Platform {
+        self.is_server_side = false;
+        self
+    }
+
     /// Returns the additional arguments of `kubectl apply` and `kubectl diff`.
     pub fn mode(&self) -> &'static [&'static str] {
         if self.is_server_side { &["--server-side"] } else { &[] }

@@ -29,7 +29,8 @@ const MANY: usize = 5_000;
 fn through_changes_and_kills(stand: &mut Stand) -> Result<String> {
     stand.clear()?;
     let only = "schemaRegistry.enabled=false,restProxy.enabled=false,ksql.enabled=false,kafka.replicas=3";
-    let platform = of("quickstart", "provisioned", stand, &["--set", only]);
+    // kubectl prunes only what it has applied in this way.
+    let platform = of("quickstart", "provisioned", stand, &["--set", only]).client_side();
     let orders = json!({ "partitions": 2, "replicas": 1, "config": { "retention.ms": 86_400_000 } });
     let platform = edit(
         stand,
