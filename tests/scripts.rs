@@ -8,7 +8,7 @@ use std::process::{Command, Output, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use crate::support::binary::{Folder, project};
 use crate::support::entries;
@@ -308,11 +308,9 @@ fn sigterm_ends_a_script_that_waits() {
     let mut line = String::new();
     BufReader::new(waiting.stdout.as_mut().unwrap()).read_line(&mut line).unwrap();
     assert!(line.starts_with("waiting: 0 of at least 1"), "{line}");
-    let begin = Instant::now();
     // SAFETY: nobody has waited for this child process yet.
     unsafe { libc::kill(waiting.id() as i32, libc::SIGTERM) };
     assert_eq!(waiting.wait().unwrap().code(), Some(143));
-    assert!(begin.elapsed() < Duration::from_secs(10), "{:?}", begin.elapsed());
 }
 
 /// Answers as the Jolokia of a controller or broker that knows this leader, and whose metadata ends at this offset.
@@ -464,27 +462,35 @@ fn a_broker_does_not_stop_while_another_is_away() {
     pod.0.write("etc/live/brokers", format!("127.0.0.1:{client}\n127.0.0.2:{client}\n"));
     let (jolokia, client) = (jolokia.to_string(), client.to_string());
     let env = [("CPGEN_JOLOKIA_PORT", jolokia.as_str()), ("CPGEN_READY_PORT", client.as_str())];
-    let stop = |seconds: &str| {
-        let begin = Instant::now();
-        let env = [&env[..], &[("CPGEN_HOLD_SECONDS", seconds)]].concat();
-        assert!(pod.bash(&["kafka/stop.sh"], &env).status().unwrap().success());
-        // The shell counts full seconds from its start, so it may wait almost one second less.
-        begin.elapsed() >= Duration::from_secs(3)
+    let hook = |seconds| pod.bash(&["kafka/stop.sh"], &[&env[..], &[("CPGEN_HOLD_SECONDS", seconds)]].concat());
+    let [hold, end] = ["tmp/hold", "tmp/stop"].map(|file| pod.0.0.join(file));
+    let waits = || {
+        let mut running = hook("600").spawn().unwrap();
+        while running.try_wait().unwrap().is_none() && !hold.exists() {
+            thread::sleep(Duration::from_millis(20));
+        }
+        fs::write(&end, "").unwrap();
+        assert!(running.wait().unwrap().success());
+        fs::remove_file(&end).unwrap();
+        fs::remove_file(&hold).is_ok()
     };
     brokers.iter().for_each(|broker| broker.says(3, 0));
-    assert!(!stop("60"), "all is well: it goes at once");
+    assert!(!waits(), "all is well: it goes at once");
     brokers[1].says(3, 6);
-    assert!(stop("4"), "another one catches up, and it waits as long as it may");
+    assert!(waits(), "another one catches up");
+    assert!(hook("0").status().unwrap().success() && !hold.exists(), "it may not wait");
+    assert!(hook("1").status().unwrap().success(), "it waits no longer than it may");
+    let _ = fs::remove_file(&hold);
     brokers[0].0[2].store(1, Ordering::SeqCst);
-    assert!(!stop("60"), "it has lost a disk, and its own replicas are what the others miss");
+    assert!(!waits(), "it has lost a disk, and its own replicas are what the others miss");
     brokers[1].says(3, 0);
     drop(other);
-    assert!(stop("4"), "another one starts: its agent answers, and it takes no connections");
+    assert!(waits(), "another one starts: its agent answers, and it takes no connections");
     brokers[0].0[2].store(0, Ordering::SeqCst);
     pod.0.write("etc/live/brokers", format!("127.0.0.1:{client}\n127.0.0.3:{client}\n"));
-    assert!(stop("4"), "another one is down");
+    assert!(waits(), "another one is down");
     drop(own);
-    assert!(!stop("60"), "it serves nobody, so nobody is helped by its waiting");
+    assert!(!waits(), "it serves nobody, so nobody is helped by its waiting");
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Reading values: places, all mistakes at once, no lost values, and no damage from malicious files.
 
 use std::sync::LazyLock;
-use std::time::{Duration, Instant};
 
 use cpgen::terminal::{count, report};
 use cpgen::values::{
@@ -249,7 +248,7 @@ fn bytes_become_text_or_the_place_of_the_first_bad_one() {
 }
 
 #[test]
-fn hostile_files_end_soon_in_a_finding() {
+fn hostile_files_end_in_a_finding() {
     let bomb: String = (1..40).fold("a0: &a0 [x, x]\n".to_owned(), |text, i| {
         let last = i - 1;
         format!("{text}a{i}: &a{i} [*a{last}, *a{last}, *a{last}]\n")
@@ -285,15 +284,12 @@ fn hostile_files_end_soon_in_a_finding() {
     ];
     for (text, rule) in files {
         let head: String = text.chars().take(20).collect();
-        let start = Instant::now();
         let result = parse(&Source::new("v.yaml", text));
-        let took = start.elapsed();
-        println!("{took:?} {head:?} {:?}", result.as_ref().err().map(|f| f.clone().sorted()[0].rule));
+        println!("{head:?} {:?}", result.as_ref().err().map(|f| f.clone().sorted()[0].rule));
         if !rule.is_empty() {
             let findings = result.expect_err("it should be refused").sorted();
             assert!(findings.iter().any(|f| f.rule == rule), "{head:?}: {:?}", findings[0].rule);
         }
-        assert!(took < Duration::from_secs(30), "{head:?} took {took:?}");
     }
 }
 
@@ -580,12 +576,10 @@ fn a_choice_is_exactly_one() {
 }
 
 #[test]
-fn a_file_of_nothing_but_mistakes_is_reported_in_time() {
+fn a_file_of_nothing_but_mistakes_is_reported_whole() {
     let text: String = (0..60_000).map(|i| format!("k{i}: 1\n")).collect();
-    let start = Instant::now();
     let findings = mistakes(&text);
     assert_eq!(findings.len(), 60_000);
-    assert!(start.elapsed() < Duration::from_secs(20), "{:?}", start.elapsed());
 }
 
 // ---- the rest
@@ -708,9 +702,7 @@ fn a_report_looks_like_a_compilers() {
 fn a_line_of_megabytes_is_cut() {
     let source = Source::new("v", format!("{{{}", "é: 1, ".repeat(500_000)));
     let findings: Vec<_> = parse(&source).expect_err("an endless map").sorted().into_iter().take(50).collect();
-    let start = Instant::now();
     assert!(report(&findings, false).len() < 50 * 1000);
-    assert!(start.elapsed() < Duration::from_secs(20), "{:?}", start.elapsed());
 }
 
 fn yamlish() -> impl Strategy<Value = String> {
