@@ -1,6 +1,7 @@
 //! The tables in `data/combinations/`. `combinations.txt` has a case for each row.
 
 use kafka_verdict::lint::examine;
+use kafka_verdict::property::{Server, Version, find};
 use kube_verdict::Source;
 use kube_verdict::verdict::Exceptions;
 use serde_json::{Map, Value, json};
@@ -71,6 +72,21 @@ fn rows_have_their_cells() {
                 _ => false,
             };
             assert!(is_whole, "{row}");
+        }
+    }
+}
+
+#[test]
+fn defaults_in_rows_are_those_of_kafka() {
+    let servers = include_str!("../data/combinations/servers.tsv");
+    let (of_brokers, _) = servers.split_once("[ZooKeeper]").unwrap();
+    for (server, rows) in
+        [(Server::Broker, of_brokers), (Server::Topic, include_str!("../data/combinations/topics.tsv"))]
+    {
+        let conditions = rows.split(['\n', '\t', ' ', ',', '!']);
+        for (name, rest) in conditions.filter_map(|condition| condition.split_once('(')) {
+            let known = find(server, Version::NEWEST, name).and_then(|property| property.default);
+            assert!(known.is_none_or(|known| rest.starts_with(&format!("{known})"))), "{name}: {known:?}");
         }
     }
 }

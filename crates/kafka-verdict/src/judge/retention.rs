@@ -137,8 +137,8 @@ fn late<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
 /// Finds two limits of a topic that contradict each other. Returns the property, the sentence and the fix.
 pub fn contradiction(number: impl Fn(&str) -> Option<i64>) -> Option<(&'static str, String, String)> {
     const ORDERS: [(&str, &str, &str); 4] = [
-        ("local.retention.ms", "retention.ms", "Kafka refuses that"),
-        ("local.retention.bytes", "retention.bytes", "Kafka refuses that"),
+        ("local.retention.ms", "retention.ms", "Kafka refuses that for a tiered topic"),
+        ("local.retention.bytes", "retention.bytes", "Kafka refuses that for a tiered topic"),
         ("min.compaction.lag.ms", "max.compaction.lag.ms", "Kafka refuses that"),
         ("max.message.bytes", "segment.bytes", "large messages fit into no segment"),
     ];

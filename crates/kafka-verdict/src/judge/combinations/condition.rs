@@ -49,7 +49,10 @@ impl Condition {
         let found = match sign {
             '=' => choices.any(|one| one.eq_ignore_ascii_case(value)),
             '$' => choices.any(|one| value.ends_with(one)),
-            '~' => choices.any(|one| value.to_lowercase().contains(&one.to_lowercase())),
+            '~' => {
+                let text = without_placeholders(value).to_lowercase();
+                choices.any(|one| text.contains(&one.to_lowercase()))
+            }
             '<' => value.parse::<i64>().ok()? < wanted.parse().ok()?,
             _ => value.parse::<i64>().ok()? > wanted.parse().ok()?,
         };
@@ -99,4 +102,18 @@ impl Condition {
             Some((_, parts)) => format!("`{name}` with `{}`", parts.split('|').next().unwrap_or_default()),
         }
     }
+}
+
+/// Removes what stands in braces and angle brackets: the path in `${file:/a.properties:slot}` is no part of the value.
+fn without_placeholders(value: &str) -> String {
+    let mut depth = 0_usize;
+    let is_outside = |c: &char| {
+        match c {
+            '{' | '<' => depth += 1,
+            '}' | '>' => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        depth == 0
+    };
+    value.chars().filter(is_outside).collect()
 }

@@ -46,6 +46,10 @@ pub fn find<'p>(properties: &'p Properties, prefix: &str, name: &str) -> Lookup<
         Some((name, value)) if !value.is_empty() => Lookup::Set(name, value),
         // Kubernetes may fill it from a source that is not known.
         Some((name, _)) if name.ends_with("password") => Lookup::Unknown,
+        // Transforms can insert an empty text.
+        Some((name, value)) if name.ends_with(".static.value") || name.ends_with(".value.literal") => {
+            Lookup::Set(name, value)
+        }
         _ => Lookup::Unset,
     }
 }
