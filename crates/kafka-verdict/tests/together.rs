@@ -95,6 +95,11 @@ fn retention_and_durability() {
 
 #[test]
 fn servers_against_each_other() {
+    let large = || set("connect", "CONNECT_PRODUCER_MAX_REQUEST_SIZE", "1048589");
+    let from_elsewhere = |name: &str| {
+        let source = "valueFrom: { configMapKeyRef: { name: limits, key: a } }";
+        replace("# variables of kafka", &format!("- {{ name: {name}, {source} }}"))
+    };
     check([
         ("registry-address", &[replace("http://registry", "https://registry")]),
         ("registry-address closed-port", &[set("registry", "SCHEMA_REGISTRY_LISTENERS", "http://0.0.0.0:8085")]),
@@ -106,6 +111,17 @@ fn servers_against_each_other() {
         ("other-namespace", &[replace("namespace: shop", "namespace: other")]),
         ("session-limit", &[set("connect", "CONNECT_CONSUMER_SESSION_TIMEOUT_MS", "3600000")]),
         ("session-limit", &[set("ksql", "KSQL_KSQL_STREAMS_PRODUCER_TRANSACTION_TIMEOUT_MS", "3600000")]),
+        ("message-size", &[large()]),
+        ("", &[set("connect", "CONNECT_PRODUCER_MAX_REQUEST_SIZE", "1048588")]),
+        ("", &[large(), set("kafka", "KAFKA_MESSAGE_MAX_BYTES", "1048589")]),
+        ("", &[large(), from_elsewhere("KAFKA_MESSAGE_MAX_BYTES")]),
+        (
+            "",
+            &[
+                set("connect", "CONNECT_CONSUMER_SESSION_TIMEOUT_MS", "3600000"),
+                from_elsewhere("KAFKA_GROUP_MAX_SESSION_TIMEOUT_MS"),
+            ],
+        ),
         ("too-few-brokers", &[set("connect", "CONNECT_CUB_KAFKA_MIN_BROKERS", "5")]),
         ("closed-port", &[set("connect", "CONNECT_REST_ADVERTISED_PORT", "8084")]),
         ("topic-name", &[replace("value: configs", "value: my configs")]),

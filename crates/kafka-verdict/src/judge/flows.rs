@@ -29,7 +29,7 @@ impl<'p, 'o> Flows<'p, 'o> {
                 && one.process.properties.values().all(|class| !class.contains("Router"))
         };
         let sources = platform.connectors.iter().filter(is_plain).take(200);
-        Flows { sources: sources.filter_map(|one| Some((target(one)?, one))).collect(), ..Flows::default() }
+        Flows { sources: sources.filter_map(|one| Some((target(&one.process)?, one))).collect(), ..Flows::default() }
     }
 
     pub fn faults(&mut self, connector: &'p Connector<'o>, platform: &'p Platform<'o>) -> Vec<Fault<'o>> {
@@ -94,8 +94,8 @@ fn worker<'p, 'o>(connector: &Connector, platform: &'p Platform<'o>) -> Option<&
 }
 
 /// Returns the topic of a source, or the beginning of its topics.
-fn target<'p>(source: &'p Connector) -> Option<&'p str> {
-    ["topic", "kafka.topic", "topic.prefix"].into_iter().find_map(|name| source.process.get(name))
+pub fn target<'p>(source: &'p Process) -> Option<&'p str> {
+    ["topic", "kafka.topic", "topic.prefix"].into_iter().find_map(|name| source.get(name))
 }
 
 const PLAIN_JSON: &str = "JSON without schemas";
@@ -178,7 +178,7 @@ fn names<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
 fn keyless<'o>(connector: &Connector<'o>, platform: &Platform<'o>) -> Option<Fault<'o>> {
     let process = &connector.process;
     let has_no_keys = ["JdbcSourceConnector", "FileStreamSource"].iter().any(|class| connector.class().contains(class));
-    let start = target(connector).filter(|_| has_no_keys && process.get("transforms").is_none())?;
+    let start = target(&connector.process).filter(|_| has_no_keys && process.get("transforms").is_none())?;
     let is_compacted = |policy: &str| policy.contains("compact");
     let mut topics = platform.topics_from(process.namespace(), start).take(100);
     let is_wrong = process.get(&format!("{CREATION}cleanup.policy")).is_some_and(is_compacted)

@@ -65,7 +65,7 @@ use kube_verdict::source::Severity;
 
 use crate::platform::Platform;
 use crate::platform::process::{Origin, Process, Program};
-use crate::property::Mistake;
+use crate::property::{self, Mistake, Server, Version};
 
 /// The part of an object that has the fault.
 #[derive(Clone, Debug, PartialEq)]
@@ -242,5 +242,13 @@ impl<'o> Process<'o> {
     /// The value of a property that is a whole number.
     fn number(&self, property: &str) -> Option<i64> {
         self.get(property)?.parse().ok()
+    }
+
+    /// The number that counts for a property of brokers: its value, or the default of Kafka if nothing else can set it.
+    fn number_or_default(&self, name: &str) -> Option<i64> {
+        if self.get(name).is_some() || !self.knows_defaults() {
+            return self.number(name);
+        }
+        property::find(Server::Broker, self.version().unwrap_or(Version::NEWEST), name)?.default?.parse().ok()
     }
 }

@@ -141,32 +141,39 @@ fn namespace<'o>(process: &Process<'o>, platform: &Platform<'o>) -> Option<Fault
     })
 }
 
-/// Finds producers that may send larger messages than the brokers take.
+/// Finds producers that may send larger messages than the brokers take, or than the topics of a source.
 pub fn size<'o>(process: &Process<'o>, broker: &Process, platform: &Platform<'o>) -> Option<Fault<'o>> {
+    const OF_TOPIC: &str = "max.message.bytes";
     let is_size =
         |name: &&String| name.ends_with("producer.max.request.size") || *name == "producer.override.max.request.size";
     let name = process.properties.keys().find(is_size).filter(|_| broker.knows_defaults())?;
-    let (wanted, most) = (process.number(name)?, broker.number("message.max.bytes").unwrap_or(1_048_588));
-    // Single topics may take more.
-    let has_own = process.properties.keys().any(|name| name.ends_with("max.message.bytes"));
-    (wanted > most && !has_own && !platform.has_topic_sizes()).then(|| {
-        let sentence = format!("producers may send {wanted} bytes at once, and the brokers refuse more than {most}");
-        let fix = format!("set `message.max.bytes` of the brokers to {wanted}, or `max.message.bytes` of the topics");
-        process.harms("message-size", name, sentence, fix)
-    })
+    let (wanted, usual) = (process.number(name)?, broker.number_or_default("message.max.bytes")?);
+    let (most, refusing, fix) = if platform.has_topic_sizes() {
+        // Single topics may take more, and only a source says which ones it writes to.
+        let topics = platform.topics_from(process.namespace(), super::flows::target(process)?).take(100);
+        let sizes = topics.map(|topic| topic.config.get(OF_TOPIC).and_then(|size| size.parse().ok()).unwrap_or(usual));
+        (sizes.max()?, "their topics", format!("set `{OF_TOPIC}` of these topics to {wanted}"))
+    } else if process.properties.keys().any(|name| name.ends_with(OF_TOPIC)) {
+        return None;
+    } else {
+        let fix = format!("set `message.max.bytes` of the brokers to {wanted}, or `{OF_TOPIC}` of the topics");
+        (usual, "the brokers", fix)
+    };
+    let sentence = format!("producers may send {wanted} bytes at once, and {refusing} refuse more than {most}");
+    (wanted > most).then(|| process.harms("message-size", name, sentence, fix))
 }
 
 /// Finds times that the brokers do not grant.
 pub fn limits<'o>(process: &Process<'o>, broker: &Process) -> Option<Fault<'o>> {
-    // The end of a client's property, the property of the brokers with its default, and whether that is the most.
-    const LIMITS: [(&str, &str, i64, bool); 3] = [
-        ("session.timeout.ms", "group.max.session.timeout.ms", 1_800_000, true),
-        ("session.timeout.ms", "group.min.session.timeout.ms", 6_000, false),
-        ("transaction.timeout.ms", "transaction.max.timeout.ms", 900_000, true),
+    // The end of a client's property, the property of the brokers, and whether that is the most.
+    const LIMITS: [(&str, &str, bool); 3] = [
+        ("session.timeout.ms", "group.max.session.timeout.ms", true),
+        ("session.timeout.ms", "group.min.session.timeout.ms", false),
+        ("transaction.timeout.ms", "transaction.max.timeout.ms", true),
     ];
     const CLIENTS: [&str; 6] = ["consumer.", "producer.", "override.", "streams.", "kafkagroup.", "client."];
-    LIMITS.into_iter().find_map(|(end, limit, usual, is_most)| {
-        let allowed = broker.number(limit).or(broker.knows_defaults().then_some(usual))?;
+    LIMITS.into_iter().find_map(|(end, limit, is_most)| {
+        let allowed = broker.number_or_default(limit)?;
         let is_of_client = |start: &str| {
             start.is_empty() && process.program != Program::Client || CLIENTS.iter().any(|one| start.ends_with(one))
         };

@@ -13,9 +13,7 @@ use crate::platform::{Platform, STRIMZI};
 
 pub fn faults<'o>(connector: &Connector<'o>, worker: &Process<'o>, platform: &Platform<'o>) -> Vec<Fault<'o>> {
     let process = &connector.process;
-    let of_broker = platform
-        .broker_of(worker)
-        .and_then(|broker| tables(connector, broker, platform).or_else(|| size(process, broker, platform)));
+    let of_broker = platform.broker_of(worker).and_then(|broker| tables(connector, broker, platform));
     [file(process, worker), variable(process, worker), of_broker].into_iter().flatten().collect()
 }
 
@@ -100,19 +98,4 @@ fn tables<'o>(connector: &Connector<'o>, broker: &Process, platform: &Platform<'
     let topic = topics.find(|topic| platform.topic(process.namespace(), topic).is_none())?;
     let sentence = format!("nothing creates topic {}, so that the connector stalls at this table", quoted(&topic));
     Some(process.harms("missing-topic", property, sentence, "declare it"))
-}
-
-/// Compares the messages of a source with what its own topics take.
-fn size<'o>(process: &Process<'o>, broker: &Process, platform: &Platform<'o>) -> Option<Fault<'o>> {
-    const SIZE: &str = "producer.override.max.request.size";
-    let wanted = process.number(SIZE).filter(|_| broker.knows_defaults() && platform.has_topic_sizes())?;
-    let start = ["topic", "kafka.topic", "topic.prefix"].into_iter().find_map(|name| process.get(name))?;
-    let usual = broker.number("message.max.bytes").unwrap_or(1_048_588);
-    let topics = platform.topics_from(process.namespace(), start).take(100);
-    let most = topics
-        .map(|topic| topic.config.get("max.message.bytes").and_then(|size| size.parse().ok()).unwrap_or(usual))
-        .max()?;
-    let sentence = format!("the source may send {wanted} bytes at once, and its topics refuse more than {most}");
-    (wanted > most)
-        .then(|| process.harms("message-size", SIZE, sentence, format!("set their `max.message.bytes` to {wanted}")))
 }
