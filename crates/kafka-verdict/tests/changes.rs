@@ -10,6 +10,8 @@ pub const PLATFORM: &str = include_str!("platform.yaml");
 
 pub const COMPOSE: &str = include_str!("compose.yaml");
 
+pub const OPERATORS: &str = include_str!("operators.yaml");
+
 /// A text of the platform, and what replaces it.
 pub type Change = (String, String);
 
@@ -39,17 +41,22 @@ pub fn check<const N: usize>(cases: [(&str, &[Change]); N]) {
 pub fn check_in<const N: usize>(platform: &str, cases: [(&str, &[Change]); N]) {
     let mut wrong = Vec::new();
     for (rule, changes) in cases {
-        let text = changes.iter().fold(platform.to_owned(), |text, (from, to)| {
-            assert!(text.contains(from), "{from}");
-            text.replace(from, to)
-        });
-        let examined = examine(&[Source::new("platform.yaml", text)], &Exceptions::new("cpgen"));
-        let found: Vec<_> = examined[0].outcomes.iter().flat_map(|outcome| &outcome.found).collect();
-        let rules: BTreeSet<&str> = found.iter().map(|found| found.finding.rule).collect();
+        let found = findings(platform, changes);
+        let rules: BTreeSet<&str> = found.iter().map(|(rule, _)| *rule).collect();
         if rules != rule.split_whitespace().collect() {
-            let sentences: Vec<_> = found.iter().map(|one| (one.finding.rule, &one.finding.sentence)).collect();
-            wrong.push(format!("{rule} {changes:?}: {sentences:?}"));
+            wrong.push(format!("{rule} {changes:?}: {found:?}"));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// Returns the rule and the sentence of each finding in a changed platform.
+pub fn findings(platform: &str, changes: &[Change]) -> Vec<(&'static str, String)> {
+    let text = changes.iter().fold(platform.to_owned(), |text, (from, to)| {
+        assert!(text.contains(from), "{from}");
+        text.replace(from, to)
+    });
+    let examined = examine(&[Source::new("platform.yaml", text)], &Exceptions::new("cpgen"));
+    let found = examined[0].outcomes.iter().flat_map(|outcome| &outcome.found);
+    found.map(|one| (one.finding.rule, one.finding.sentence.clone())).collect()
 }

@@ -1,8 +1,6 @@
 //! Servers against their Java, their image, the objects beside them and their operator. Each case is one change.
 
-use crate::changes::{COMPOSE, Change, check, check_in, options, pod, replace, set};
-
-const OPERATORS: &str = include_str!("operators.yaml");
+use crate::changes::{COMPOSE, Change, OPERATORS, check, check_in, options, pod, replace, set};
 
 /// Adds an object to `platform.yaml`.
 fn object(version: &str, kind: &str, rest: &str) -> Change {
@@ -53,7 +51,27 @@ fn too_little_memory() {
         ("heap-size", &[heap("-Xmx32g"), replace("4Gi", "96Gi")]),
         ("heap-size", &[set("connect", "KAFKA_HEAP_OPTS", "-Xmx128m")]),
         ("heap-size", &[pod(in_memory)]),
-        ("impatient-probe", &[replace("memory: 4Gi", "memory: 4Gi, cpu: 20m")]),
+    ]);
+}
+
+#[test]
+fn too_little_of_a_processor() {
+    let broker = |cpu: &str| replace("memory: 4Gi", &format!("memory: 4Gi, cpu: {cpu}"));
+    let worker = |cpu: &str| replace("# variables of connect", &format!("resources: {{ limits: {{ cpu: {cpu} }} }}"));
+    let patient = replace("initialDelaySeconds: 120", "initialDelaySeconds: 300");
+    check([
+        ("impatient-probe", &[broker("20m")]),
+        ("", &[broker("200m")]),
+        ("impatient-probe", &[worker("150m")]),
+        ("", &[worker("150m"), patient]),
+        ("", &[worker("500m")]),
+        (
+            "",
+            &[
+                worker("150m"),
+                replace("livenessProbe: { httpGet: { path: /health", "readinessProbe: { httpGet: { path: /health"),
+            ],
+        ),
     ]);
 }
 
@@ -322,6 +340,8 @@ fn resources_of_operators() {
                 "message-size",
                 &[topic("max.message.bytes: 2000000"), at("source", "producer.override.max.request.size: 5000000")],
             ),
+            ("", &[topic("max.message.bytes: 5000000"), at("source", "producer.override.max.request.size: 5000000")]),
+            ("message-size", &[at("source", "producer.override.max.request.size: 5000000")]),
             (
                 "heap-size",
                 &[at("workers", "jvmOptions: { -Xmx: 512m }"), at("source", "max.queue.size.in.bytes: 1000000000")],
