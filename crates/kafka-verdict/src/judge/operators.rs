@@ -32,10 +32,13 @@ const OWN: [&str; 15] = [
 ];
 
 /// Properties with such a beginning that users may set.
-const FREE: [&str; 9] = [
+const FREE: [&str; 12] = [
+    "broker.heartbeat.interval.ms",
+    "broker.session.timeout.ms",
     "controller.quorum.election.backoff.max.ms",
     "controller.quorum.election.timeout.ms",
     "controller.quorum.fetch.timeout.ms",
+    "controller.socket.timeout.ms",
     "sasl.server.max.receive.size",
     "ssl.cipher.suites",
     "ssl.enabled.protocols",
@@ -43,6 +46,9 @@ const FREE: [&str; 9] = [
     "ssl.secure.random.implementation",
     "zookeeper.connection.timeout.ms",
 ];
+
+/// Properties that users may set for a single listener.
+const OF_LISTENERS: [&str; 3] = ["connections.max.reauth.ms", "max.connection.creation.rate", "max.connections"];
 
 pub fn of_objects<'o>(platform: &Platform<'o>) -> Vec<Fault<'o>> {
     let clusters = platform.objects.iter().filter(|(id, _)| id.group == STRIMZI && id.kind == "Kafka");
@@ -145,7 +151,11 @@ fn warns<'o>((id, _): Manifest<'o>, at: At, rule: &'static str, sentence: String
 fn own<'o>(manifest: Manifest<'o>) -> Option<Fault<'o>> {
     let (_, value) = manifest;
     let config = value.pointer("/spec/kafka/config")?.as_object()?;
-    let is_own = |name: &&String| OWN.iter().any(|own| name.starts_with(own)) && !FREE.contains(&name.as_str());
+    let is_free = |name: &str| {
+        let of_listener = name.strip_prefix("listener.name.").and_then(|rest| rest.split_once('.'));
+        FREE.contains(&name) || of_listener.is_some_and(|(_, rest)| OF_LISTENERS.contains(&rest))
+    };
+    let is_own = |name: &&String| OWN.iter().any(|own| name.starts_with(own)) && !is_free(name);
     let name = config.keys().find(is_own)?;
     let sentence = format!("{} has no effect: Strimzi sets it itself", quoted(name));
     let fix = match name.as_str() {

@@ -231,7 +231,9 @@ fn client((id, value): Manifest, servers: &[Manifest]) -> Option<Wrong> {
     }
     let listener = items(&kafka["spec"]["kafka"], "listeners").find(|one| port.parse().ok() == one["port"].as_i64())?;
     let [wanted, own] = [listener, spec].map(|one| one["authentication"]["type"].as_str().unwrap_or("none"));
-    if wanted != own && ![wanted, own].iter().any(|one| ["custom", "oauth"].contains(one)) {
+    // A listener without authentication does not ask for the certificate of a client.
+    let is_taken = wanted == own || (wanted, own) == ("none", "tls");
+    if !is_taken && ![wanted, own].iter().any(|one| ["custom", "oauth"].contains(one)) {
         let sentence =
             format!("the listener on port {port} takes the authentication `{wanted}`, and this client has `{own}`");
         return wrong(FIELD, sentence, "write the `authentication` of the listener, or take another one");
@@ -298,9 +300,11 @@ fn connector((id, value): Manifest, servers: &[Manifest]) -> Option<Wrong> {
 /// MirrorMaker writes with the producers of its workers.
 fn mirror(spec: &Value) -> Option<Wrong> {
     let own = spec["connectCluster"].as_str()?;
-    let is_known = |name: &str| items(spec, "clusters").any(|one| one["alias"] == name);
+    let address =
+        |name: &str| items(spec, "clusters").find(|one| one["alias"] == name).map(|one| &one["bootstrapServers"]);
     let mut targets = items(spec, "mirrors").filter_map(|one| one["targetCluster"].as_str());
-    let target = targets.find(|target| *target != own && is_known(target) && is_known(own))?;
+    // Two aliases can stand for one cluster.
+    let target = targets.find(|target| address(target).zip(address(own)).is_some_and(|(one, other)| one != other))?;
     wrong(
         "connectCluster",
         format!("the copies for {} would be written to {}", quoted(target), quoted(own)),
