@@ -10,6 +10,7 @@ mod registry;
 mod right;
 mod rules;
 mod schema;
+mod statements;
 mod strimzi;
 mod surroundings;
 mod together;

@@ -148,16 +148,20 @@ fn sources(
             "change their order".to_owned(),
         ));
     }
-    // ksqlDB repartitions a source that is joined by another column than its key.
-    let (_, condition) = words.split_at(words.iter().position(|word| word == "ON")?);
+    // Tables that are joined by a foreign key may differ, so each side must be the key of its own source.
+    let (head, condition) = words.split_at(words.iter().position(|word| word == "ON")?);
+    let (before_sign, after_sign) = condition.split_at(condition.iter().position(|word| word == "=")?);
+    let sides = [before_sign.last_chunk::<3>()?, after_sign[1..].first_chunk::<3>()?];
     let partitions = |name: &str| {
         let source = before.iter().find(|one| creates(one, name))?;
         let at = source.iter().position(|word| word == "KEY")?;
         let column =
             source[..at].iter().rposition(|word| word == "(" || word == ",").and_then(|at| source.get(at + 1))?;
-        let sides = condition.split(|word| word == "=").take(2);
-        let mut columns = sides.filter_map(|side| side.windows(2).find(|pair| pair[0] == "."));
-        columns.find(|pair| pair[1] == *column)?;
+        let at = head.windows(2).position(|pair| ["FROM", "JOIN"].contains(&&*pair[0]) && pair[1] == name)?;
+        let alias = head[at + 2..].iter().find(|word| *word != "AS");
+        sides
+            .iter()
+            .find(|[owner, dot, own]| (owner == name || Some(owner) == alias) && dot == "." && own == column)?;
         let declared = || platform.topic(process.namespace(), option(source, "KAFKA_TOPIC")?)?.partitions;
         option(source, "PARTITIONS").and_then(|number| number.parse().ok()).or_else(declared)
     };
