@@ -14,6 +14,7 @@ mod statements;
 mod strimzi;
 mod surroundings;
 mod together;
+mod twins;
 mod units;
 
 // For the modules that `units` takes from the library.
