@@ -10,8 +10,11 @@ mod registry;
 mod right;
 mod rules;
 mod schema;
+mod statements;
+mod strimzi;
 mod surroundings;
 mod together;
+mod twins;
 mod units;
 
 // For the modules that `units` takes from the library.
