@@ -303,6 +303,7 @@ pub enum ApplyMode {
 
 /// `cpgen show`.
 #[derive(Debug, Subcommand)]
+#[command(defer = true)]
 pub enum Show {
     /// Print all settings with defaults and comments, or the values that result from your files and flags.
     Values {

@@ -3,9 +3,9 @@
 use std::ffi::OsString;
 
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
-use clap::{Args, Command, CommandFactory, FromArgMatches, Parser};
+use clap::{Command, CommandFactory, FromArgMatches, Parser};
 
-use crate::cli::{Cli, Render};
+use crate::cli::Cli;
 
 /// Parses `arguments`. The name of the platform may stand alone, as in `cpgen render demo`.
 pub(super) fn parse(arguments: &[OsString]) -> Result<Cli, Error> {
@@ -24,14 +24,17 @@ pub(super) fn parse(arguments: &[OsString]) -> Result<Cli, Error> {
 
 /// Returns the command line of the first release, in which the name of the platform is an argument instead of `--name`.
 fn with_name_argument() -> Command {
-    fn positional(command: Command) -> Command {
-        command.mut_arg("name", |name| name.long(None))
-    }
-    Cli::command()
-        .mut_subcommand("render", |render| render.defer(|render| positional(Render::augment_args(render))))
-        .mut_subcommand("show", |show| {
-            show.mut_subcommand("endpoints", positional).mut_subcommand("images", positional)
+    let with_name = |parent: Command, verb: &'static str| {
+        parent.mut_subcommand(verb, |mut command| {
+            // Deferred flags exist only in a built command, and that cannot be changed any more.
+            command.build();
+            let flags = command.get_arguments().filter(|flag| flag.get_id() != "help").cloned();
+            let copy = Command::new(verb).about(command.get_about().cloned().unwrap_or_default()).args(flags);
+            copy.mut_arg("name", |name| name.long(None))
         })
+    };
+    with_name(Cli::command(), "render")
+        .mut_subcommand("show", |show| ["endpoints", "images"].into_iter().fold(show, with_name))
 }
 
 fn unexpected(error: &Error) -> Option<&str> {

@@ -47,7 +47,8 @@ impl WellKnown {
 
     /// Returns the definition of a kind in an API version.
     pub fn find(api_version: &str, kind: &str) -> Option<&'static Crd> {
-        let (group, _) = api_version.split_once('/')?;
+        // The group of a custom resource has a dot. So `apps/v1` does not need the index.
+        let (group, _) = api_version.split_once('/').filter(|(group, _)| group.contains('.'))?;
         let known = WellKnown::all().iter().find(|known| known.group == group && known.kind == kind)?;
         known.versions().iter().find(|version| version.api_version == api_version)
     }
