@@ -1,8 +1,8 @@
 //! Small functions on their own. Tests inside the library would compile all of it a second time.
 
 use kube_verdict::moved::{Errors, judge_of};
-use kube_verdict::schema::{Fault, Minor, Schemas, resources};
-use kube_verdict::source::Source;
+use kube_verdict::schema::{Fault, Minor, Schemas, lifecycle, resources};
+use kube_verdict::source::{Source, nearest};
 use kube_verdict::text::is_quantity;
 use kube_verdict::yaml::parse;
 
@@ -15,6 +15,47 @@ fn what_go_parses_is_a_quantity() {
     }
     for text in ["", "Pi", "-Pi", "Ei", "1e", "1e+", "512MB", "1 Gi", "1.2.3", "0x10", "\t1"] {
         assert!(!is_quantity(text), "{text}");
+    }
+}
+
+#[test]
+fn each_deprecated_kind_is_found_by_its_whole_name() {
+    for row in include_str!("../src/schema/tables/lifecycle.txt").lines() {
+        let words: Vec<&str> = row.split(' ').collect();
+        let known = lifecycle(words[0], words[1]).expect(row);
+        assert_eq!(format!("1.{}", known.deprecated), words[2]);
+        assert_eq!(lifecycle(words[0], &words[1][..words[1].len() - 1]), None, "{row}");
+    }
+    assert_eq!(lifecycle("apps/v1", "StatefulSet"), None);
+}
+
+#[test]
+fn lines_are_found_wherever_the_blocks_of_their_index_end() {
+    for (letter, widths) in [("x", [0, 511, 0, 1]), ("x", [1500, 0, 34, 511]), ("é", [255, 0, 700, 0])] {
+        let lines: Vec<String> = widths.iter().cycle().take(12).map(|width| letter.repeat(*width)).collect();
+        let source = Source::new("text", lines.join("\n"));
+        let mut start = 0;
+        for (number, line) in (1..).zip(&lines) {
+            for (column, at) in (1..).zip((0..=line.len()).step_by(letter.len())) {
+                assert_eq!(source.line_and_column(start + at), (number, column));
+            }
+            assert_eq!(source.rest_of_line(number, 0), Some(line.as_str()));
+            assert_eq!(source.line_end(number), start + line.len());
+            start += line.len() + 1;
+        }
+        assert_eq!(source.line_and_column(start + 1000).0, lines.len());
+        assert_eq!([0, lines.len() + 1].map(|number| source.rest_of_line(number, 0)), [None, None]);
+    }
+    assert_eq!(Source::new("empty", "").rest_of_line(1, 0), Some(""));
+}
+
+#[test]
+fn a_suggestion_may_differ_in_a_third_of_its_letters() {
+    let words: Vec<String> =
+        (0..729).map(|number: usize| (0..6).map(|at| ['a', 'b', 'é'][number / 3usize.pow(at) % 3]).collect()).collect();
+    for (word, other) in words.iter().step_by(7).flat_map(|word| words.iter().map(move |other| (word, other))) {
+        let is_near = strsim::damerau_levenshtein(word, other) <= 2;
+        assert_eq!(nearest(word, [other.as_str()]).is_some(), is_near, "{word} {other}");
     }
 }
 

@@ -17,13 +17,13 @@ pub struct Source {
 /// The positions of the lines and characters of a text. Texts have less than 4 GiB.
 #[derive(Debug)]
 struct Lines {
-    /// The byte offset of the start of every line.
-    starts: Vec<u32>,
+    /// The number of line breaks before each block of [`BLOCK`] bytes. Counting them is much faster than finding each.
+    breaks: Vec<u32>,
     /// The number of characters before each block of [`BLOCK`] bytes. Empty if the text is ASCII.
     characters: Vec<u32>,
 }
 
-const BLOCK: usize = 1024;
+const BLOCK: usize = 512;
 
 impl Source {
     /// Returns a source that all places in it can share.
@@ -48,14 +48,26 @@ impl Source {
 
     /// Returns the line and the column of a byte offset. Both are counted from 1, columns in characters.
     pub fn line_and_column(&self, byte: usize) -> (usize, usize) {
-        let starts = &self.lines().starts;
-        let line = starts.partition_point(|start| *start as usize <= byte).max(1);
-        (line, self.characters(starts[line - 1] as usize, byte) + 1)
+        let byte = byte.min(self.text.len());
+        let line = self.before(byte, &self.lines().breaks, count_breaks) + 1;
+        (line, self.characters(self.line_start(line).unwrap_or_default(), byte) + 1)
     }
 
     /// Returns the byte offset of the end of a line, before its line break.
     pub fn line_end(&self, line: usize) -> usize {
-        self.lines().starts.get(line).map_or(self.text.len(), |next| *next as usize - 1)
+        self.line_break(line).unwrap_or(self.text.len())
+    }
+
+    fn line_start(&self, line: usize) -> Option<usize> {
+        if line == 1 { Some(0) } else { Some(self.line_break(line.checked_sub(1)?)? + 1) }
+    }
+
+    /// Returns the byte offset of the break that ends a line.
+    fn line_break(&self, line: usize) -> Option<usize> {
+        let breaks = &self.lines().breaks;
+        let block = breaks.partition_point(|before| (*before as usize) < line).checked_sub(1)?;
+        let rest = self.text.as_bytes().get(block * BLOCK..)?;
+        Some(block * BLOCK + memchr::memchr_iter(b'\n', rest).nth(line - 1 - breaks[block] as usize)?)
     }
 
     /// Returns the number of characters that begin between two byte offsets.
@@ -65,7 +77,7 @@ impl Source {
 
     /// Returns a line without its first `first` characters.
     pub fn rest_of_line(&self, line: usize, first: usize) -> Option<&str> {
-        let start = *self.lines().starts.get(line.checked_sub(1)?)? as usize;
+        let start = self.line_start(line)?;
         let end = self.line_end(line);
         self.text.get(self.byte_of(self.characters_before(start) + first).min(end)..end)
     }
@@ -73,26 +85,26 @@ impl Source {
     fn lines(&self) -> &Lines {
         self.lines.get_or_init(|| {
             let text = self.text.as_bytes();
-            let starts = std::iter::once(0).chain(memchr::memchr_iter(b'\n', text).map(|at| at as u32 + 1)).collect();
-            let mut characters = Vec::new();
-            if !text.is_ascii() {
-                let mut before = 0;
-                characters.push(before);
-                characters.extend(text.chunks(BLOCK).map(|block| {
-                    before += count(block) as u32;
-                    before
-                }));
-            }
-            Lines { starts, characters }
+            let sums = |count: fn(&[u8]) -> usize| {
+                let behind_blocks = text.chunks(BLOCK).scan(0, |sum, block| {
+                    *sum += count(block) as u32;
+                    Some(*sum)
+                });
+                std::iter::once(0).chain(behind_blocks).collect()
+            };
+            let characters = if text.is_ascii() { Vec::new() } else { sums(count_characters) };
+            Lines { breaks: sums(count_breaks), characters }
         })
     }
 
     fn characters_before(&self, byte: usize) -> usize {
-        let byte = byte.min(self.text.len());
-        match self.lines().characters.get(byte / BLOCK) {
-            Some(before) => *before as usize + count(&self.text.as_bytes()[byte / BLOCK * BLOCK..byte]),
-            None => byte,
-        }
+        let (byte, characters) = (byte.min(self.text.len()), &self.lines().characters);
+        if characters.is_empty() { byte } else { self.before(byte, characters, count_characters) }
+    }
+
+    /// Counts up to a byte offset in the text. `sums` has the counts before each block.
+    fn before(&self, byte: usize, sums: &[u32], count: fn(&[u8]) -> usize) -> usize {
+        sums[byte / BLOCK] as usize + count(&self.text.as_bytes()[byte / BLOCK * BLOCK..byte])
     }
 
     /// Returns the byte offset of the character with this index.
@@ -108,8 +120,12 @@ impl Source {
     }
 }
 
+fn count_breaks(bytes: &[u8]) -> usize {
+    memchr::memchr_iter(b'\n', bytes).count()
+}
+
 /// Returns the number of characters that begin in these bytes.
-fn count(bytes: &[u8]) -> usize {
+fn count_characters(bytes: &[u8]) -> usize {
     work::add(bytes.len());
     bytes.iter().filter(|byte| is_first(byte)).count()
 }

@@ -24,7 +24,18 @@ fn distance(word: &str, candidate: &str) -> Option<usize> {
     let is_near = |distance: &usize| distance * if plural { 2 } else { 3 } <= longest;
     // Each letter that the other word lacks is an edit. Most candidates end here, without the costly distance.
     let lacking = word.chars().filter(|letter| !candidate.contains(*letter)).count();
-    is_near(&lacking.max(own.abs_diff(other))).then(|| strsim::damerau_levenshtein(word, candidate)).filter(is_near)
+    is_near(&lacking.max(own.abs_diff(other))).then(|| edits(word, candidate)).filter(is_near)
+}
+
+/// Returns the edit distance. It takes quadratic time, and what both words begin or end with does not change it.
+fn edits(word: &str, other: &str) -> usize {
+    fn common(pairs: impl Iterator<Item = (char, char)>) -> usize {
+        pairs.take_while(|(one, other)| one == other).map(|(letter, _)| letter.len_utf8()).sum()
+    }
+    let start = common(word.chars().zip(other.chars()));
+    let (word, other) = (&word[start..], &other[start..]);
+    let end = common(word.chars().rev().zip(other.chars().rev()));
+    strsim::damerau_levenshtein(&word[..word.len() - end], &other[..other.len() - end])
 }
 
 fn letters(word: &str) -> String {

@@ -10,6 +10,7 @@ const LABEL: &str = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 const LABEL_1035: &str = "[a-z]([-a-z0-9]*[a-z0-9])?";
 const KEY: &str = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
 
+#[cold]
 fn problem(sentence: &str, examples: &str, pattern: &str) -> String {
     format!("{sentence} (e.g. {examples}, regex used for validation is '{pattern}')")
 }
