@@ -66,7 +66,7 @@ fn commands(value: &Value, found: &mut Vec<String>) {
 }
 
 fn scripts_pass_shellcheck() {
-    let mut files = vec![project("java/build")];
+    let mut files = vec![project("java/build"), project(".cargo/order")];
     scripts(&project(".ci"), &mut files);
     scripts(&project("templates"), &mut files);
     let read = |path: PathBuf| (path.display().to_string(), fs::read_to_string(&path).expect("a script"));

@@ -12,8 +12,6 @@ use crate::secrets::{Folder, Options, make};
 use crate::values::read;
 
 /// Runs `cpgen secrets`. It prints the names of files, and never what is in them.
-// Inside `main`, its 56 KiB of stack would cost every other command 14 page faults.
-#[inline(never)]
 pub fn run(args: &Secrets, output: &mut Output) -> Result<(), Failure> {
     let (input, mut findings) = (input::require(&args.input, output)?, Findings::default());
     let tree = input::tree(&input, &mut findings)?;
