@@ -5,7 +5,7 @@ mod peak;
 
 use std::path::Path;
 use std::process::Command;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use peak::peak;
 
@@ -20,20 +20,19 @@ pub struct Figures {
     pub mebibytes: f64,
 }
 
-/// Runs the commands in turn, each twice (A A B B A A B B), and measures only the second run of each pair. The first
-/// one warms the caches, which another program has just used.
+/// For some milliseconds after another program, even an empty one takes half as long again.
+const WARM_UP: Duration = Duration::from_millis(20);
+
+/// Runs the commands in turn. Before each measured run, the same command runs for [`WARM_UP`], and at least once.
 pub fn in_turn<const N: usize>(runs: usize, commands: [&dyn Fn() -> Command; N]) -> [Figures; N] {
     let mut all: [Vec<(f64, f64)>; N] = std::array::from_fn(|_| Vec::new());
     for _ in 0..runs {
         for (figures, make) in all.iter_mut().zip(&commands) {
-            for is_warm in [false, true] {
-                let mut command = make();
-                let begin = Instant::now();
-                let (status, kibibytes) = peak(&mut command);
-                let taken = (begin.elapsed().as_secs_f64(), kibibytes as f64 / 1024.0);
-                figures.extend(is_warm.then_some(taken));
-                assert!(status.success(), "{command:?} failed");
+            let begin = Instant::now();
+            while begin.elapsed() < WARM_UP {
+                run(make());
             }
+            figures.push(run(make()));
         }
     }
     all.map(|mut figures| {
@@ -41,6 +40,15 @@ pub fn in_turn<const N: usize>(runs: usize, commands: [&dyn Fn() -> Command; N])
         let peak = figures.iter().map(|figure| figure.1).fold(0.0, f64::max);
         Figures { seconds: figures[figures.len() / 2].0, mebibytes: peak }
     })
+}
+
+/// Returns the seconds and the peak memory in MiB of one run.
+fn run(mut command: Command) -> (f64, f64) {
+    let begin = Instant::now();
+    let (status, kibibytes) = peak(&mut command);
+    let seconds = begin.elapsed().as_secs_f64();
+    assert!(status.success(), "{command:?} failed");
+    (seconds, kibibytes as f64 / 1024.0)
 }
 
 /// Returns a command with its arguments.
