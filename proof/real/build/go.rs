@@ -141,11 +141,15 @@ pub fn build(name: &str) -> Result<PathBuf> {
     })
 }
 
-/// Returns the folder on this machine with the source code of the module that `name` builds.
+/// Fetches the module that `name` builds if necessary, and returns the folder with its source code.
 pub fn source_of(name: &str) -> Result<PathBuf> {
     let module = module(name).context("no such module")?.path;
-    let printed = output(go(&folder(name)).args(["list", "-mod=readonly", "-m", "-f", "{{.Dir}}", module]))?;
-    Ok(PathBuf::from(printed.trim()))
+    let list = || output(go(&folder(name)).args(["list", "-mod=readonly", "-m", "-f", "{{.Dir}}", module]));
+    // `go list` fetches no code, and prints nothing without it.
+    if list()?.trim().is_empty() {
+        output(go(&folder(name)).args(["mod", "download", module]))?;
+    }
+    Ok(PathBuf::from(list()?.trim()))
 }
 
 fn go(module: &Path) -> Command {

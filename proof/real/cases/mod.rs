@@ -182,6 +182,7 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     }
     if chosen.iter().any(|(case, _)| WITH_OPERATOR.iter().any(|start| case.name.starts_with(start))) {
         build::go::build("prometheus-operator")?;
+        build::go::source_of("prometheus-operator")?;
         build::go::build("prometheus")?;
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("backup::")) {
