@@ -3,6 +3,8 @@
 
 use std::collections::{HashMap, HashSet};
 
+use indexmap::IndexMap;
+
 use crate::pod::pod_template_path;
 use crate::schema::{Fault, Resource, Step};
 use crate::source::{nearest, work};
@@ -89,8 +91,8 @@ fn node_port(service: &Resource, index: usize, port: u64, is_taken: bool) -> Opt
 
 /// The objects that others refer to.
 struct Known<'r, 'n, 'a> {
-    /// The Services by name.
-    services: HashMap<&'n str, Vec<&'r Resource<'n, 'a>>>,
+    /// The Services by name, in the order of the manifests.
+    services: IndexMap<&'n str, Vec<&'r Resource<'n, 'a>>>,
     /// The workloads by the labels of their pods.
     workloads: HashMap<(&'n str, &'n str), Vec<Workload<'r, 'n, 'a>>>,
     /// The first workloads by the keys of these labels.
@@ -107,7 +109,7 @@ struct Workload<'r, 'n, 'a> {
 
 impl<'r, 'n, 'a> Known<'r, 'n, 'a> {
     fn new(objects: &'r [Resource<'n, 'a>], scope: Scope) -> Known<'r, 'n, 'a> {
-        let mut known = Known { services: HashMap::new(), workloads: HashMap::new(), similar: HashMap::new(), scope };
+        let mut known = Known { services: IndexMap::new(), workloads: HashMap::new(), similar: HashMap::new(), scope };
         if objects.len() == 1 && scope == Scope::Partial {
             return known;
         }

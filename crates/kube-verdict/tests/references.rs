@@ -65,6 +65,18 @@ fn names() {
 }
 
 #[test]
+fn the_first_of_equally_similar_services_is_suggested() {
+    let services =
+        (100..300).map(|number| format!("{{apiVersion: v1, kind: Service, metadata: {{name: headless-{number}}}}}"));
+    let set = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {serviceName: headless-xyz}}";
+    let source = Source::new("a.yaml", services.chain([set.to_owned()]).collect::<Vec<_>>().join("\n---\n"));
+    let stream = parse(&source);
+    let all: Vec<_> = stream.documents.iter().flat_map(resources).flatten().collect();
+    let fix = &faults(&all, Scope::Partial)[0].1.fix;
+    assert!(fix.starts_with("write `headless-100`"), "{fix}");
+}
+
+#[test]
 fn odd_shapes() {
     for spec in ["1", "[]", "{ports: 1}", "{ports: [1, [], {nodePort: a}]}", "{selector: [a]}", "{serviceName: [a]}"] {
         for kind in ["StatefulSet", "Service", "Pod", "CronJob"] {

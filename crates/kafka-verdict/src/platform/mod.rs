@@ -16,7 +16,7 @@ pub mod shell;
 pub mod start;
 
 use std::cell::OnceCell;
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 use kube_verdict::diff::Id;
 use kube_verdict::pod::{items, pod_template};
@@ -56,7 +56,7 @@ pub struct Platform<'o> {
     /// The number of brokers in each of them, if it is known.
     brokers: HashMap<[String; 2], Option<i64>>,
     /// The processes behind the names of workloads and Services, by namespace.
-    names: HashMap<(&'o str, &'o str), Vec<usize>>,
+    names: BTreeMap<(&'o str, &'o str), Vec<usize>>,
     /// The Services that lead to the pods of each workload, by namespace and name.
     services: HashMap<(&'o str, &'o str), Vec<Manifest<'o>>>,
     /// All of `objects` by kind, namespace and name.

@@ -4,7 +4,7 @@
 //! `proof/avro/`, it refuses 659 that Java takes, such as the type `error`, and takes 797 that Java refuses. So it cannot
 //! parse 2,558 of the 11,647 valid pairs. Of the others, its `can_read` denies full compatibility to 11 that Java accepts.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use kube_verdict::source::{Finding, Findings, Source, excerpt, nearest};
@@ -140,7 +140,7 @@ type Open = (String, String, Index, Span);
 #[derive(Default)]
 struct Reader {
     types: Vec<Type>,
-    names: HashMap<String, Index>,
+    names: BTreeMap<String, Index>,
     open: Vec<Open>,
     wrong: Vec<(Span, String, String)>,
     strict: Vec<(Span, String, String)>,
