@@ -59,6 +59,22 @@ fn delete(cluster: &Cluster, platform: &Platform) -> Result<()> {
     cluster.shell(cluster.folder(), &script).map(drop)
 }
 
+/// A restore fails after its first PVC, and its second run is killed. The third one keeps what is there, and creates the rest.
+fn kill_and_continue(cluster: &Cluster, platform: &Platform, restore: &str) -> Result<()> {
+    let kubectl = |arguments: &[&str]| cluster.ask(&[arguments, &["-n", &platform.namespace]].concat());
+    kubectl(&["create", "quota", "one-pvc", "--hard=persistentvolumeclaims=1"])?;
+    kubectl(&["wait", "quota/one-pvc", "--for=jsonpath={.status.used.persistentvolumeclaims}=0", "--timeout=120s"])?;
+    Applier::start(cluster, &[restore])?.ends(3, &["exceeded quota"])?;
+    let uids = || kubectl(&["get", "pvc", "-o", "jsonpath={.items[*].metadata.uid}"]);
+    let first = uids()?;
+    ensure!(first.split_whitespace().count() == 1, "the quota has let these PVCs through: {first}");
+    kubectl(&["delete", "quota", "one-pvc"])?;
+    Applier::start(cluster, &[restore])?.says(&["continuing with", "creating persistentvolumeclaim"])?;
+    Applier::start(cluster, &[restore])?.ends(0, &["the lock expires", "continuing with"])?;
+    ensure!(uids()?.contains(first.trim()), "the first PVC was made again");
+    Ok(())
+}
+
 fn run(stand: &mut Stand) -> Result<String> {
     stand.clear()?;
     stand.spend();
@@ -105,7 +121,10 @@ fn back_up_and_restore(
     ensure!(!cluster.ask(&get)?.contains("kind: VolumeSnapshot"), "the failed backup has left snapshots");
 
     let producer = client.produce(TOPIC, None, Some(20), PATIENT)?;
-    Applier::start(cluster, &[&backup])?.ends(0, &["has 3 snapshots"])?;
+    let mut first = Applier::start(cluster, &[&backup])?;
+    first.says(&["01-backup: "])?;
+    Applier::start(cluster, &[&backup])?.ends(1, &["is applying this platform"])?;
+    first.ends(0, &["has 3 snapshots"])?;
     let during = producer.stop()?;
     ensure!(
         during.failed == 0 && client.missing(TOPIC, &during.values)? == 0,
@@ -116,6 +135,9 @@ fn back_up_and_restore(
 
     let restore = plan(cluster, platform, "restore", &["restore", "snapshots.yaml"])?;
     Applier::start(cluster, &[&restore])?.ends(1, &["a restore overwrites nothing"])?;
+    delete(cluster, platform)?;
+    kill_and_continue(cluster, platform, &restore)?;
+    check_by_hand(cluster, platform).context("after a killed restore")?;
     let mut seconds = Vec::new();
     for restored in [platform, elsewhere] {
         delete(cluster, platform)?;

@@ -126,6 +126,11 @@ fn there_and_back(stand: &mut Stand) -> Result<String> {
 
     let back = plan(cluster, &east, "back", &["failover", "--back"])?;
     Applier::start(cluster, &[&back, "--accept", "empty"])?.ends(0, &["Emptied 1 topics"])?;
+    // A rollback stops the mirror and no more. The plan then goes on behind the stage that deletes.
+    Applier::start(cluster, &[&back, "--rollback"])?
+        .ends(1, &["rolling back 03-mirror", "02-empty is not rolled back"])?;
+    let resumed = Applier::start(cluster, &[&back])?.ends(0, &["continuing with", "03-mirror: "])?;
+    ensure!(!resumed.contains("Emptied"), "{resumed}");
     let (second, again) = fail_over(cluster, &in_west, &east.changed(&state("west", "running")), &in_east)?;
     // The old plan would now empty the platform that is in use.
     Applier::start(cluster, &[&format!("{back}/01-drill")])?.ends(1, &["this platform took over last"])?;
