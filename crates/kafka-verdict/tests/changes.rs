@@ -50,12 +50,22 @@ pub fn check_in<const N: usize>(platform: &str, cases: [(&str, &[Change]); N]) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Returns the rule and the sentence of each finding in a changed platform.
-pub fn findings(platform: &str, changes: &[Change]) -> Vec<(&'static str, String)> {
-    let text = changes.iter().fold(platform.to_owned(), |text, (from, to)| {
+/// Sets a variable of the brokers, named without `KAFKA_`.
+pub fn kafka(name: &str, value: &str) -> Change {
+    set("kafka", &format!("KAFKA_{name}"), value)
+}
+
+/// Returns a platform after changes, each of which must apply.
+pub fn changed(platform: &str, changes: &[Change]) -> String {
+    changes.iter().fold(platform.to_owned(), |text, (from, to)| {
         assert!(text.contains(from), "{from}");
         text.replace(from, to)
-    });
+    })
+}
+
+/// Returns the rule and the sentence of each finding in a changed platform.
+pub fn findings(platform: &str, changes: &[Change]) -> Vec<(&'static str, String)> {
+    let text = changed(platform, changes);
     let examined = examine(&[Source::new("platform.yaml", text)], &Exceptions::new("cpgen"));
     let found = examined[0].outcomes.iter().flat_map(|outcome| &outcome.found);
     found.map(|one| (one.finding.rule, one.finding.sentence.clone())).collect()

@@ -4,6 +4,8 @@ use kafka_verdict::lint::examine;
 use kube_verdict::Source;
 use kube_verdict::verdict::Exceptions;
 
+use crate::changes::{changed, replace};
+
 /// Three nodes that are brokers and controllers.
 const NODES: &str = r#"
 apiVersion: v1
@@ -67,7 +69,6 @@ fn nodes_with_unusual_settings() {
         let last = "        resources: {";
         (last.to_owned(), format!("        - {{ name: {name}, value: \"{value}\" }}\n{last}"))
     };
-    let replace = |from: &str, to: &str| (from.to_owned(), to.to_owned());
     let one = || {
         vec![
             replace("replicas: 3", "replicas: 1"),
@@ -119,10 +120,7 @@ fn nodes_with_unusual_settings() {
         ),
     ];
     for (title, changes) in cases {
-        let text = changes.iter().fold(NODES.to_owned(), |text, (from, to)| {
-            assert!(text.contains(from), "{title}: {from}");
-            text.replace(from, to)
-        });
+        let text = changed(NODES, &changes);
         assert_eq!(broken("kafka.yaml", &text), [""; 0], "{title}");
     }
 }

@@ -1,6 +1,6 @@
 //! The statements of a headless ksqlDB. Each case is one change.
 
-use crate::changes::{PLATFORM, check_in, replace, set};
+use crate::changes::{PLATFORM, changed, check_in, replace, set};
 
 const RULE: &str = "ksql-statement";
 
@@ -30,7 +30,7 @@ fn platform() -> String {
       volumes: [{ name: queries, configMap: { name: queries } }]",
         ),
     ];
-    changes.iter().fold(format!("{PLATFORM}---{QUERIES}"), |text, (from, to)| text.replace(from, to))
+    changed(&format!("{PLATFORM}---{QUERIES}"), &changes)
 }
 
 #[test]

@@ -4,7 +4,7 @@ use kafka_verdict::lint::examine;
 use kube_verdict::Source;
 use kube_verdict::verdict::Exceptions;
 
-use crate::changes::{COMPOSE, check, check_in, options, pod, replace, set};
+use crate::changes::{COMPOSE, check, check_in, kafka, options, pod, replace, set};
 
 #[test]
 fn the_command_line_of_java() {
@@ -63,7 +63,6 @@ fn time_to_start_and_to_stop() {
 
 #[test]
 fn retention_and_durability() {
-    let kafka = |name: &str, value: &str| set("kafka", &format!("KAFKA_{name}"), value);
     check([
         ("", &[kafka("LOG_RETENTION_BYTES", "5000000000"), kafka("NUM_PARTITIONS", "6")]),
         ("disk-space", &[kafka("LOG_RETENTION_BYTES", "100000000000")]),
@@ -232,7 +231,6 @@ fn nodes_in_compose() {
 
 #[test]
 fn controllers_and_their_brokers() {
-    let kafka = |name: &str, value: &str| set("kafka", &format!("KAFKA_{name}"), value);
     let first = |script: &str| replace("\"export KAFKA_NODE_ID", &format!("\"{script}; export KAFKA_NODE_ID"));
     check([
         ("session-limit", &[kafka("BROKER_HEARTBEAT_INTERVAL_MS", "10000")]),
@@ -246,7 +244,6 @@ fn controllers_and_their_brokers() {
 
 #[test]
 fn limits_that_cannot_be_met() {
-    let kafka = |name: &str, value: &str| set("kafka", &format!("KAFKA_{name}"), value);
     let ready = |port: &str| {
         let probe = format!("readinessProbe: {{ exec: {{ command: [bash, -c, ': </dev/tcp/127.0.0.1/{port}'] }} }}");
         replace("readinessProbe: { tcpSocket: { port: 9092 } }", &probe)

@@ -1,6 +1,6 @@
 //! Checks that share their rule with others. Each case has a part of the sentence, a mistake, and its right twin.
 
-use crate::changes::{COMPOSE, Change, OPERATORS, PLATFORM, findings, pod, replace, set};
+use crate::changes::{COMPOSE, Change, OPERATORS, PLATFORM, findings, kafka, pod, replace, set};
 
 /// A part of the sentence, the changes that make the mistake, and those that then correct it.
 type Case<'c> = (&'c str, &'c [Change], &'c [Change]);
@@ -14,10 +14,6 @@ fn check<const N: usize>(platform: &str, cases: [Case; N]) {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-fn kafka(name: &str, value: &str) -> Change {
-    set("kafka", &format!("KAFKA_{name}"), value)
 }
 
 /// Adds a field at a mark in `operators.yaml`, and keeps the mark.
