@@ -186,7 +186,6 @@ impl<'n> Errors<'n> {
     }
 
     /// `Invalid value: "x": DETAIL`
-    #[cold]
     pub fn invalid(&mut self, value: Value<'n>, rule: &'static str, detail: &str, fix: &str) -> &mut Fault {
         let sentence = format!("Invalid value: {}: {detail}", self.shown(value));
         self.add(value, rule, sentence, fix)
@@ -200,7 +199,6 @@ impl<'n> Errors<'n> {
     }
 
     /// `Invalid value: SHOWN: DETAIL`, for values that the API server shows in another form.
-    #[cold]
     pub fn invalid_as(
         &mut self,
         value: Value<'n>,
@@ -223,39 +221,33 @@ impl<'n> Errors<'n> {
     }
 
     /// `Required value: DETAIL`, or `Required value` if the detail is empty.
-    #[cold]
     pub fn required(&mut self, value: Value<'n>, rule: &'static str, detail: &str, fix: &str) -> &mut Fault {
         self.add(value, rule, with_detail("Required value", detail), fix)
     }
 
     /// `Forbidden: DETAIL`
-    #[cold]
     pub fn forbidden(&mut self, value: Value<'n>, rule: &'static str, detail: &str, fix: &str) -> &mut Fault {
         self.add(value, rule, with_detail("Forbidden", detail), fix)
     }
 
     /// `Duplicate value: "x"`
-    #[cold]
     pub fn duplicate(&mut self, value: Value<'n>, rule: &'static str, fix: &str) -> &mut Fault {
         let sentence = format!("Duplicate value: {}", self.shown(value));
         self.add(value, rule, sentence, fix)
     }
 
     /// `Not found: "x"`
-    #[cold]
     pub fn not_found(&mut self, value: Value<'n>, rule: &'static str, fix: &str) -> &mut Fault {
         let sentence = format!("Not found: {}", self.shown(value));
         self.add(value, rule, sentence, fix)
     }
 
     /// `Unsupported value: "x": supported values: "A", "B"`. The fix suggests the most similar one.
-    #[cold]
     pub fn unsupported(&mut self, value: Value<'n>, rule: &'static str, supported: &[&str]) -> &mut Fault {
         self.unsupported_at(value, value, rule, supported)
     }
 
     /// Like [`Errors::unsupported`], but reported at the path of `place`.
-    #[cold]
     pub fn unsupported_at(
         &mut self,
         place: Value<'n>,
@@ -291,30 +283,27 @@ impl<'n> Errors<'n> {
     }
 
     /// `Too long: may not be more than LIMIT bytes`
-    #[cold]
     pub fn too_long(&mut self, value: Value<'n>, rule: &'static str, limit: usize, fix: &str) -> &mut Fault {
         self.add(value, rule, format!("Too long: may not be more than {limit} bytes"), fix)
     }
 
     /// `Too many: N: must have at most LIMIT items`
-    #[cold]
     pub fn too_many(&mut self, value: Value<'n>, rule: &'static str, limit: usize, fix: &str) -> &mut Fault {
         let sentence = format!("Too many: {}: must have at most {limit} items", value.len());
         self.add(value, rule, sentence, fix)
     }
 
     /// Adds a warning: the API server accepts the object.
-    #[cold]
     pub fn warn(&mut self, value: Value<'n>, rule: &'static str, sentence: &str, fix: &str) -> &mut Fault {
         self.put(value, rule, true, sentence.to_owned(), fix)
     }
 
     /// Adds an error with a free sentence.
-    #[cold]
     pub fn add(&mut self, value: Value<'n>, rule: &'static str, sentence: String, fix: &str) -> &mut Fault {
         self.put(value, rule, false, sentence, fix)
     }
 
+    #[cold]
     fn put(
         &mut self,
         value: Value<'n>,
