@@ -9,6 +9,8 @@ mod apply;
 mod change;
 pub mod check;
 pub mod cli;
+#[doc(hidden)]
+pub mod cluster;
 pub mod commands;
 pub mod emit;
 pub mod import;

@@ -9,6 +9,7 @@ mod namespace;
 mod object;
 mod order;
 pub mod patch;
+mod reference;
 mod script;
 
 pub use checksum::{CHECKSUM_ANNOTATION, RELOAD_ANNOTATION, reloads, stamp};
@@ -19,6 +20,8 @@ pub use object::Object;
 pub(crate) use order::rank;
 pub use order::sort;
 pub use patch::Patch;
+#[doc(hidden)]
+pub use reference::ObjectRef;
 pub(crate) use script::prepare as prepare_script;
 
 pub use crate::moved::in_manifest::*;

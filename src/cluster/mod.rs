@@ -1,0 +1,105 @@
+//! The only way to a cluster: the trait [`Kubectl`], and [`Process`], which runs the user's kubectl.
+//!
+//! cpgen has no Kubernetes client of its own, so that every kubeconfig, credential plugin and proxy works as it does for kubectl.
+//! The module is public only for the tests, which implement the trait with a cluster in memory. It is not a stable API.
+
+mod child;
+mod error;
+mod process;
+mod request;
+mod watch;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use serde_json::Value;
+
+pub use crate::manifest::ObjectRef;
+pub use error::{Error, ErrorKind};
+pub use process::{Process, Target};
+pub use request::{ApplyMode, Cascade, Exec, Logs, Patch, Query};
+
+/// The result of a call.
+pub type Result<T> = std::result::Result<T, Error>;
+
+/// What cpgen asks of a cluster. Objects are JSON, with their `managedFields`. Several threads may call at once.
+pub trait Kubectl: Send + Sync {
+    /// Returns the context and the version of the API server.
+    fn server(&self) -> Result<Server>;
+
+    /// Returns the namespace of the context, or of the pod in which cpgen runs.
+    fn default_namespace(&self) -> Result<String>;
+
+    /// Returns those of `kinds` that the cluster has.
+    fn served<'k>(&self, kinds: &[&'k str]) -> Result<Vec<&'k str>>;
+
+    /// Lists objects of several kinds in one call. A kind that is forbidden or unknown is in [`Listing::unread`].
+    fn list(&self, query: &Query) -> Result<Listing>;
+
+    /// Returns those of the named objects that exist.
+    fn get(&self, namespace: &str, names: &[ObjectRef]) -> Result<Vec<Value>>;
+
+    /// Returns the names and keys of those objects of a kind that exist, or of all if `names` is empty. This is the only
+    /// call for Secrets: their content stays in kubectl.
+    fn outlines(&self, namespace: &str, kind: &str, names: &[&str]) -> Result<Vec<Outline>>;
+
+    /// Applies objects in this order. If one is refused, the others are still applied.
+    fn apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()>;
+
+    /// Creates objects. With `is_dry_run`, the API server only checks them.
+    fn create(&self, namespace: &str, objects: &[&Value], is_dry_run: bool) -> Result<()>;
+
+    /// Patches an object. A failed `test` of a JSON patch is an [`ErrorKind::Invalid`].
+    fn patch(&self, namespace: &str, name: &ObjectRef, patch: &Patch) -> Result<()>;
+
+    /// Starts to delete those of the objects that exist, and does not wait.
+    fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()>;
+
+    /// Returns the log of a container.
+    fn logs(&self, request: &Logs) -> Result<String>;
+
+    /// Runs a script in a container, and returns its standard output. An exit code other than 0 is an error.
+    fn exec(&self, request: &Exec) -> Result<String>;
+
+    /// Waits up to `longest` for a change of the objects that `query` lists, and returns false if there was none. It may
+    /// report a change that is none. Without the right to watch, it reports one every few seconds.
+    fn has_changed(&self, query: &Query, longest: Duration) -> bool;
+}
+
+/// The cluster that the calls go to.
+#[derive(Clone, Debug, Default)]
+pub struct Server {
+    /// `None` in a pod, which uses its service account.
+    pub context: Option<String>,
+    /// `v1.34.3`.
+    pub version: String,
+    /// `34`. `None` if the server reports no number.
+    pub minor: Option<u32>,
+}
+
+/// The answer to a [`Query`].
+#[derive(Clone, Debug, Default)]
+pub struct Listing {
+    /// The objects of all kinds that could be read.
+    pub objects: Vec<Value>,
+    /// The other kinds, as the query names them, each with an [`ErrorKind::Forbidden`] or [`ErrorKind::UnknownKind`].
+    pub unread: BTreeMap<String, Error>,
+}
+
+impl Listing {
+    /// Returns the objects, or an error if a kind could not be read.
+    pub fn complete(mut self) -> Result<Vec<Value>> {
+        self.unread.pop_first().map_or(Ok(self.objects), |(_, error)| Err(error))
+    }
+}
+
+/// An object without its content.
+#[derive(Clone, Debug, Default)]
+pub struct Outline {
+    /// `metadata.name`.
+    pub name: String,
+    /// The keys of a Secret or ConfigMap.
+    pub keys: BTreeSet<String>,
+    /// True for the default StorageClass or IngressClass.
+    pub is_default: bool,
+}

@@ -1,0 +1,294 @@
+//! [`Kubectl`] by the program of that name.
+
+use std::ffi::OsString;
+use std::io::{self, Write};
+use std::path::PathBuf;
+use std::process::Command;
+use std::sync::{Mutex, OnceLock, PoisonError};
+use std::time::Duration;
+
+use kube_verdict::source::visible;
+use serde_json::{Value, json};
+
+use super::child::{self, Finished};
+use super::request::plural;
+use super::watch::Watch;
+use super::{
+    ApplyMode, Cascade, Error, ErrorKind, Exec, Kubectl, Listing, Logs, ObjectRef, Outline, Patch, Query, Result,
+    Server,
+};
+use crate::manifest::json::{text, unpacked};
+
+/// kubectl's own `--request-timeout` would keep it from using the service account of a pod.
+const LIMIT: Duration = Duration::from_secs(300);
+
+/// Prints the name of each object with its keys, and `*` for a default class.
+const OUTLINES: &str = r#"-o=go-template={{define "one"}}{{.metadata.name}}{{range $key, $_ := .data}} {{$key}}{{end}}{{range $key, $_ := .binaryData}} {{$key}}{{end}}{{range $key, $value := .metadata.annotations}}{{if eq $key "storageclass.kubernetes.io/is-default-class" "ingressclass.kubernetes.io/is-default-class"}}{{if eq $value "true"}} *{{end}}{{end}}{{end}}{{"\n"}}{{end}}{{if .metadata.name}}{{template "one" .}}{{else}}{{range .items}}{{template "one" .}}{{end}}{{end}}"#;
+
+/// The flags that choose a cluster.
+#[derive(Clone, Debug, Default)]
+pub struct Target {
+    /// `None` means the current context.
+    pub context: Option<String>,
+    /// `None` leaves the choice to kubectl.
+    pub kubeconfig: Option<PathBuf>,
+    /// True if each call is printed on standard error.
+    pub is_verbose: bool,
+}
+
+/// Starts kubectl for each call.
+pub struct Process {
+    target: Target,
+    served: OnceLock<String>,
+    watch: Mutex<Option<Watch>>,
+}
+
+impl Process {
+    /// Makes no call. Without a context, each call goes to the one that is current then.
+    pub fn new(target: Target) -> Process {
+        Process { target, served: OnceLock::new(), watch: Mutex::new(None) }
+    }
+
+    /// Stays with the context that is current now, even if another terminal changes it. Whatever writes needs this.
+    pub fn pinned(target: Target) -> Result<Process> {
+        let mut process = Process::new(target);
+        if process.target.context.is_none() {
+            let current = process.ask(&["config", "current-context"], String::new(), LIMIT)?;
+            process.target.context = current.is_success.then(|| current.stdout.trim().to_owned());
+        }
+        Ok(process)
+    }
+
+    fn command(&self, arguments: &[&str]) -> Command {
+        let mut flags: Vec<OsString> = Vec::new();
+        flags.extend(self.target.kubeconfig.iter().flat_map(|file| ["--kubeconfig".into(), file.into()]));
+        flags.extend(self.target.context.iter().map(|name| format!("--context={name}").into()));
+        // After `--`, the flags would go to the container.
+        let (own, rest) =
+            arguments.split_at(arguments.iter().position(|word| *word == "--").unwrap_or(arguments.len()));
+        let mut command = Command::new("kubectl");
+        command.args(own).args(flags).args(rest);
+        if self.target.is_verbose {
+            let words: Vec<String> = command.get_args().map(|word| shown(&word.to_string_lossy())).collect();
+            let _ = io::stderr().write_all(format!("+ kubectl {}\n", words.join(" ")).as_bytes());
+        }
+        command
+    }
+
+    /// Returns the output even if kubectl fails.
+    fn ask(&self, arguments: &[&str], input: String, limit: Duration) -> Result<Finished> {
+        child::run(self.command(arguments), input, limit).map_err(|error| match error.kind() {
+            io::ErrorKind::NotFound => {
+                Error::new(ErrorKind::NoKubectl, "there is no kubectl in PATH; install it, or use `cpgen render`")
+            }
+            _ => Error::new(ErrorKind::Unavailable, format!("kubectl {} did not end: {error}", arguments[0])),
+        })
+    }
+
+    fn run(&self, arguments: &[&str], input: String, limit: Duration) -> Result<String> {
+        let finished = self.ask(arguments, input, limit)?;
+        if finished.is_success { Ok(finished.stdout) } else { Err(Error::of_kubectl(arguments[0], &finished.stderr)) }
+    }
+
+    fn run_in(&self, namespace: &str, arguments: &[&str], input: String) -> Result<String> {
+        self.run(&[arguments, &[&format!("--namespace={namespace}")]].concat(), input, LIMIT)
+    }
+
+    /// Runs a command with the names of objects as arguments. Without names, there is nothing to do.
+    fn run_for(&self, namespace: &str, arguments: &[&str], names: &[ObjectRef]) -> Result<String> {
+        // Windows limits a command line to 32,767 characters.
+        const MOST_NAMES: usize = 100;
+        let run_chunk = |names: &[ObjectRef]| {
+            let names: Vec<String> = names.iter().map(ObjectRef::to_string).collect();
+            let all: Vec<&str> = arguments.iter().copied().chain(names.iter().map(String::as_str)).collect();
+            self.run_in(namespace, &all, String::new())
+        };
+        names.chunks(MOST_NAMES).map(run_chunk).collect()
+    }
+
+    /// Runs a command that reads objects from standard input.
+    fn feed(&self, namespace: &str, arguments: &[&str], objects: &[&Value]) -> Result<()> {
+        if objects.is_empty() {
+            return Ok(());
+        }
+        let list = json!({ "apiVersion": "v1", "kind": "List", "items": objects });
+        self.run_in(namespace, &[arguments, &["-f", "-"]].concat(), list.to_string()).map(drop)
+    }
+}
+
+impl Kubectl for Process {
+    fn server(&self) -> Result<Server> {
+        let versions = objects_in(&self.run(&["version", "-o", "json"], String::new(), LIMIT)?)?;
+        let server = versions.first().map_or(&Value::Null, |both| &both["serverVersion"]);
+        let minor = text(server, "/minor").trim_end_matches('+').parse().ok();
+        Ok(Server { context: self.target.context.clone(), version: text(server, "/gitVersion").to_owned(), minor })
+    }
+
+    fn default_namespace(&self) -> Result<String> {
+        match self.run(&["config", "view", "--minify", "-o", "jsonpath={..namespace}"], String::new(), LIMIT) {
+            Ok(name) if !name.is_empty() => Ok(name),
+            // Without one in the kubeconfig, kubectl takes that of its pod, or else `default`.
+            _ => {
+                let arguments = ["get", "serviceaccount", "default", "-o", "jsonpath={.metadata.namespace}"];
+                // A refusal names the namespace too.
+                self.run(&arguments, String::new(), LIMIT).or_else(|error| {
+                    let named =
+                        error.message.split("in the namespace \"").nth(1).and_then(|rest| rest.split('"').next());
+                    named.map(str::to_owned).ok_or(error)
+                })
+            }
+        }
+    }
+
+    fn served<'k>(&self, kinds: &[&'k str]) -> Result<Vec<&'k str>> {
+        if self.served.get().is_none() {
+            // It fails if any aggregated API is down, and still lists the others.
+            let finished = self.ask(&["api-resources", "-o", "name"], String::new(), LIMIT)?;
+            if finished.stdout.is_empty() {
+                return Err(Error::of_kubectl("api-resources", &finished.stderr));
+            }
+            self.served.get_or_init(|| finished.stdout);
+        }
+        let is_served = |kind: &&str| self.served.get().is_some_and(|all| all.lines().any(|line| line == full(kind)));
+        Ok(kinds.iter().copied().filter(is_served).collect())
+    }
+
+    fn list(&self, query: &Query) -> Result<Listing> {
+        if query.kinds.is_empty() {
+            return Ok(Listing::default());
+        }
+        let scope =
+            query.namespace.as_ref().map_or("--all-namespaces".to_owned(), |name| format!("--namespace={name}"));
+        let (kinds, labels, fields) = (query.kinds.join(","), query.label_selector(), query.field_selector());
+        let mut arguments = vec!["get", &kinds, &scope, "--show-managed-fields", "-o", "json"];
+        for (flag, terms) in [("--selector", &labels), ("--field-selector", &fields)] {
+            arguments.extend([flag, terms].into_iter().filter(|_| !terms.is_empty()));
+        }
+        let finished = self.ask(&arguments, String::new(), LIMIT)?;
+        if finished.is_success {
+            return Ok(Listing { objects: objects_in(&finished.stdout)?, ..Listing::default() });
+        }
+        let error = Error::of_kubectl("get", &finished.stderr);
+        if error.kind == ErrorKind::UnknownKind {
+            // kubectl has read nothing.
+            let served = self.served(&query.kinds.iter().map(String::as_str).collect::<Vec<_>>())?;
+            let (kinds, unknown): (Vec<String>, Vec<String>) =
+                query.kinds.iter().cloned().partition(|kind| served.contains(&kind.as_str()));
+            if unknown.is_empty() {
+                return Err(error);
+            }
+            let mut listing = self.list(&Query { kinds, ..query.clone() })?;
+            for kind in unknown {
+                let error = Error::new(ErrorKind::UnknownKind, format!("the cluster has no kind {kind}"));
+                listing.unread.insert(kind, error);
+            }
+            return Ok(listing);
+        }
+        // kubectl has printed what it may read, and one line for each other kind.
+        let mut listing = Listing::default();
+        for line in finished.stderr.lines().filter(|line| line.starts_with("Error from server")) {
+            let is_named = |kind: &&String| line.contains(&format!("(Forbidden): {} is forbidden", full(kind)));
+            let kind = query.kinds.iter().find(is_named).ok_or_else(|| error.clone())?;
+            listing.unread.insert(kind.clone(), Error::of_kubectl("get", line));
+        }
+        if listing.unread.is_empty() {
+            return Err(error);
+        }
+        Ok(Listing { objects: objects_in(&finished.stdout)?, ..listing })
+    }
+
+    fn get(&self, namespace: &str, names: &[ObjectRef]) -> Result<Vec<Value>> {
+        objects_in(&self.run_for(
+            namespace,
+            &["get", "--ignore-not-found", "--show-managed-fields", "-o", "json"],
+            names,
+        )?)
+    }
+
+    fn outlines(&self, namespace: &str, kind: &str, names: &[&str]) -> Result<Vec<Outline>> {
+        let arguments = [&["get", kind], names, &["--ignore-not-found", OUTLINES]].concat();
+        let outline = |line: &str| {
+            let mut words = line.split(' ').map(str::to_owned);
+            let mut outline = Outline { name: words.next()?, keys: words.collect(), is_default: false };
+            outline.is_default = outline.keys.remove("*");
+            Some(outline)
+        };
+        Ok(self.run_in(namespace, &arguments, String::new())?.lines().filter_map(outline).collect())
+    }
+
+    fn apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
+        let manager = mode.field_manager.as_ref().map(|name| format!("--field-manager={name}"));
+        let mut arguments = vec!["apply"];
+        arguments.extend(["--server-side", "--force-conflicts"].into_iter().filter(|_| mode.is_server_side));
+        arguments.extend(manager.as_deref());
+        arguments.extend(mode.is_dry_run.then_some("--dry-run=server"));
+        self.feed(namespace, &arguments, objects)
+    }
+
+    fn create(&self, namespace: &str, objects: &[&Value], is_dry_run: bool) -> Result<()> {
+        self.feed(namespace, if is_dry_run { &["create", "--dry-run=server"] } else { &["create"] }, objects)
+    }
+
+    fn patch(&self, namespace: &str, name: &ObjectRef, patch: &Patch) -> Result<()> {
+        let (kind, body) = match patch {
+            Patch::Merge(body) => ("--type=merge", body),
+            Patch::Json(body) => ("--type=json", body),
+        };
+        self.run_in(namespace, &["patch", &name.to_string(), kind, "-p", &body.to_string()], String::new()).map(drop)
+    }
+
+    fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
+        let cascade = if cascade == Cascade::Orphan { "--cascade=orphan" } else { "--cascade=background" };
+        self.run_for(namespace, &["delete", cascade, "--ignore-not-found", "--wait=false"], names).map(drop)
+    }
+
+    fn logs(&self, request: &Logs) -> Result<String> {
+        let container = request.container.map(|name| format!("--container={name}"));
+        let tail = request.tail.map(|lines| format!("--tail={lines}"));
+        let mut arguments = vec!["logs", request.pod];
+        arguments.extend(container.as_deref().into_iter().chain(tail.as_deref()));
+        arguments.extend(request.is_previous.then_some("--previous"));
+        self.run_in(request.namespace, &arguments, String::new())
+    }
+
+    fn exec(&self, request: &Exec) -> Result<String> {
+        let namespace = format!("--namespace={}", request.namespace);
+        let container = request.container.map(|name| format!("--container={name}"));
+        let mut arguments = vec!["exec", request.pod, &namespace];
+        arguments.extend(container.as_deref());
+        arguments.extend(["--", "bash", "-c", request.script, "bash"].iter().chain(request.arguments));
+        self.run(&arguments, String::new(), request.timeout)
+    }
+
+    fn has_changed(&self, query: &Query, longest: Duration) -> bool {
+        let mut current = self.watch.lock().unwrap_or_else(PoisonError::into_inner);
+        let has_ended = current.as_mut().is_some_and(Watch::has_ended);
+        current.take_if(|watch| has_ended || watch.query != *query);
+        let watch = current.get_or_insert_with(|| Watch::start(query, |arguments| self.command(arguments)));
+        has_ended || watch.has_changed(longest)
+    }
+}
+
+/// Returns a kind as `kubectl api-resources` lists it: `statefulsets.apps`.
+fn full(kind: &str) -> String {
+    kind.split_once('.').map_or_else(|| plural(kind), |(_, group)| format!("{}.{group}", plural(kind)))
+}
+
+/// Returns an argument for `--verbose`. Scripts, patches and templates are cut short.
+fn shown(word: &str) -> String {
+    const MOST: usize = 200;
+    let short: String = word.chars().take(MOST).collect();
+    let word = visible(if short.len() < word.len() { short + "..." } else { short });
+    let is_plain = word.chars().all(|c| c.is_ascii_alphanumeric() || "-_=/.,:@".contains(c));
+    if is_plain { word } else { format!("'{}'", word.replace('\'', r"'\''")) }
+}
+
+/// Returns the objects in the JSON that kubectl prints: none, one, or lists.
+fn objects_in(output: &str) -> Result<Vec<Value>> {
+    let mut objects = Vec::new();
+    for document in serde_json::Deserializer::from_str(output).into_iter::<Value>() {
+        let broken = |error| Error::new(ErrorKind::Unavailable, format!("kubectl has printed no JSON: {error}"));
+        objects.extend(unpacked(document.map_err(broken)?));
+    }
+    Ok(objects)
+}

@@ -1,0 +1,122 @@
+//! The arguments of the calls of [`super::Kubectl`].
+
+use std::time::Duration;
+
+use serde_json::Value;
+
+/// Objects of several kinds, chosen by labels and fields.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Query {
+    /// `None` means all namespaces.
+    pub namespace: Option<String>,
+    /// Kinds in the singular, with their group: `pod`, `statefulset.apps`.
+    pub kinds: Vec<String>,
+    /// Labels that all objects have. `None` means any value.
+    pub labels: Vec<(String, Option<String>)>,
+    /// Fields that all objects have, such as `type` = `Warning` for events.
+    pub fields: Vec<(String, String)>,
+}
+
+impl Query {
+    /// Returns the query for all objects of these kinds in a namespace, or in all namespaces.
+    pub fn new(namespace: Option<&str>, kinds: &[&str]) -> Query {
+        let kinds = kinds.iter().map(|kind| (*kind).to_owned()).collect();
+        Query { namespace: namespace.map(str::to_owned), kinds, ..Query::default() }
+    }
+
+    /// Keeps the objects that have this label with this value, or with any value.
+    pub fn label(mut self, key: &str, value: Option<&str>) -> Query {
+        self.labels.push((key.to_owned(), value.map(str::to_owned)));
+        self
+    }
+
+    /// Keeps the objects that have this value in a field.
+    pub fn field(mut self, path: &str, value: &str) -> Query {
+        self.fields.push((path.to_owned(), value.to_owned()));
+        self
+    }
+
+    pub(super) fn label_selector(&self) -> String {
+        let term = |(key, value): &(String, Option<String>)| match value {
+            Some(value) => format!("{key}={value}"),
+            None => key.clone(),
+        };
+        self.labels.iter().map(term).collect::<Vec<_>>().join(",")
+    }
+
+    pub(super) fn field_selector(&self) -> String {
+        self.fields.iter().map(|(path, value)| format!("{path}={value}")).collect::<Vec<_>>().join(",")
+    }
+}
+
+/// How objects are applied.
+#[derive(Clone, Debug, Default)]
+pub struct ApplyMode {
+    /// Server-side apply, which takes over fields that conflict.
+    pub is_server_side: bool,
+    /// `None` leaves the name to kubectl.
+    pub field_manager: Option<String>,
+    /// True if the API server only checks the objects.
+    pub is_dry_run: bool,
+}
+
+/// A change of one object.
+#[derive(Clone, Debug)]
+pub enum Patch {
+    /// RFC 7386.
+    Merge(Value),
+    /// RFC 6902.
+    Json(Value),
+}
+
+/// What happens to the pods of a deleted workload.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Cascade {
+    /// They are deleted too.
+    Background,
+    /// They go on running.
+    Orphan,
+}
+
+/// The log of a container.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Logs<'a> {
+    /// The namespace of the pod.
+    pub namespace: &'a str,
+    /// The name of the pod.
+    pub pod: &'a str,
+    /// `None` means the pod's default container.
+    pub container: Option<&'a str>,
+    /// True for the run before the last restart.
+    pub is_previous: bool,
+    /// The number of lines at the end. `None` means all.
+    pub tail: Option<usize>,
+}
+
+/// A script to run in a container.
+#[derive(Clone, Copy, Debug)]
+pub struct Exec<'a> {
+    /// The namespace of the pod.
+    pub namespace: &'a str,
+    /// The name of the pod.
+    pub pod: &'a str,
+    /// `None` means the pod's default container.
+    pub container: Option<&'a str>,
+    /// A script for `bash -c`.
+    pub script: &'a str,
+    /// `$1` and so on. Text from users or from the cluster belongs here, and not into the script.
+    pub arguments: &'a [&'a str],
+    /// After this time, the call ends with [`super::ErrorKind::Unavailable`].
+    pub timeout: Duration,
+}
+
+/// Returns the name of a kind in URLs and in errors of the API server: `networkpolicies` for `networkpolicy.networking.k8s.io`.
+pub(super) fn plural(kind: &str) -> String {
+    let singular = kind.split('.').next().unwrap_or(kind);
+    match singular.strip_suffix('y').filter(|stem| !stem.ends_with(['a', 'e', 'o', 'u'])) {
+        Some(stem) => format!("{stem}ies"),
+        None if singular.ends_with("ss") => format!("{singular}es"),
+        None if singular.ends_with('s') => singular.to_owned(),
+        None => format!("{singular}s"),
+    }
+}
