@@ -5,3 +5,6 @@ mod b263353;
 
 #[path = "e6a9441/program.rs"]
 mod e6a9441;
+
+#[path = "9df425b4/program.rs"]
+mod v9df425b4;
