@@ -18,6 +18,7 @@ pub mod manifest;
 pub mod model;
 pub mod monitoring;
 mod moved;
+mod observe;
 pub mod overview;
 pub mod pipeline;
 mod plan;

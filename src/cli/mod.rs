@@ -8,6 +8,7 @@ mod diff;
 mod import;
 mod plan;
 mod secrets;
+mod status;
 
 use std::path::PathBuf;
 
@@ -22,6 +23,7 @@ pub use plan::{
     Plan, PlanBackup, PlanChange, PlanControllers, PlanFailover, PlanInput, PlanKraft, PlanRestore, PlanTakeover,
 };
 pub use secrets::{ClientLibrary, Secrets, ShowClient};
+pub use status::{Status, StatusFormat};
 
 use crate::emit::report::ReportFormat;
 
@@ -71,6 +73,8 @@ pub enum Command {
     Plan(Plan),
     /// Install or change a platform with your kubectl: check, apply, prune and wait.
     Apply(Apply),
+    /// Show whether a running platform is healthy, and the cause of each problem.
+    Status(Status),
     /// Make the CAs, certificates and passwords that the values name, as manifests of Secrets.
     Secrets(Secrets),
     /// Convert Helm values, resources of an operator, or what a cluster has to values of cpgen.

@@ -23,6 +23,7 @@ mod repository;
 mod schema;
 mod secrets;
 mod show;
+mod status;
 mod stdout;
 mod tips;
 mod validate;
@@ -66,6 +67,7 @@ pub fn main() -> ExitCode {
         Command::Diff(args) => diff::run(&args, &mut output).map(|()| output.note_newer(args.kube_version.as_slice())),
         Command::Plan(args) => plan::run(&args, &mut output),
         Command::Apply(args) => apply::run(&args, &mut output),
+        Command::Status(args) => status::run(&args, &mut output),
         Command::Secrets(args) => secrets::run(&args, &mut output),
         Command::Import(args) => import::run(&args, &mut output),
         Command::Show(args) => show::run(&args, &mut output),

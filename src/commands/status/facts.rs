@@ -1,0 +1,122 @@
+//! The facts of a platform, each as one line of words.
+
+use std::collections::BTreeSet;
+
+use kube_verdict::source::counted;
+
+use crate::observe::health::clients::{Mirror, Tally};
+use crate::observe::health::kafka::{Kafka, Setting};
+use crate::observe::health::listed;
+use crate::observe::health::quorum::Quorum;
+use crate::observe::health::storage::Disk;
+use crate::observe::{Fact, Health};
+
+/// Returns the name and text of each fact that applies to the platform.
+pub fn lines(health: &Health) -> Vec<(&'static str, String)> {
+    let mut lines = Vec::new();
+    lines.extend(health.zookeeper.iter().map(|ensemble| ("zookeeper", told(ensemble, quorum))));
+    lines.extend(health.quorum.iter().map(|controllers| ("controllers", told(controllers, quorum))));
+    match &health.kafka {
+        Some(kafka) => lines.extend([("partitions", partitions(kafka)), ("moves", moves(kafka))]),
+        None => lines.push(("kafka", "no part of this platform, and not checked".to_owned())),
+    }
+    if let Some(disk) = health.disks.iter().rev().max_by_key(|disk| disk.percent()) {
+        let place = format!("{} of {}", disk.volumes.join("+"), disk.pod);
+        lines.push(("fullest disk", format!("{} of {}: {place}", percent(disk), bytes(disk.size))));
+    }
+    lines.extend(health.connectors.iter().map(|connectors| ("connectors", told(connectors, tally))));
+    lines.extend(health.queries.iter().map(|queries| ("queries", told(queries, tally))));
+    lines.extend(health.mirrors.iter().map(|known| ("mirror", mirror(known))));
+    let jobs =
+        told(&health.jobs, |jobs| format!("{}; {}", named(&jobs.running, "running"), named(&jobs.failed, "failed")));
+    lines.push(("jobs", jobs));
+    if let Some(first) = health.certificates.first() {
+        let end = if first.days_left < 0 {
+            "has expired".to_owned()
+        } else {
+            format!("expires in {}", counted(first.days_left, "day"))
+        };
+        lines.push(("certificates", format!("the first of {} {end}: {}", health.certificates.len(), first.name)));
+    }
+    let stage = health.stage.known().map_or("stage unknown".to_owned(), |stage| {
+        stage.as_ref().map_or("no unfinished stage".to_owned(), |stage| format!("in stage {stage}"))
+    });
+    let lock = health.lock.known().map_or("lock unknown".to_owned(), |holder| {
+        holder.as_ref().map_or("no lock".to_owned(), |holder| format!("locked by {holder}"))
+    });
+    lines.push(("apply", format!("{stage}; {lock}")));
+    let owners = Vec::from_iter(health.owners.iter().map(ToString::to_string));
+    lines.push(("owner", if owners.is_empty() { "not Flux, Argo CD or Helm".to_owned() } else { listed(&owners) }));
+    lines
+}
+
+/// The reason for an unknown fact stands below, with the problems.
+fn told<T>(fact: &Fact<T>, describe: impl Fn(&T) -> String) -> String {
+    fact.known().map_or("unknown".to_owned(), describe)
+}
+
+fn number(count: &Fact<u64>) -> String {
+    count.known().map_or("?".to_owned(), u64::to_string)
+}
+
+fn named(names: &[String], state: &str) -> String {
+    if names.is_empty() { format!("none {state}") } else { format!("{} {state}: {}", names.len(), listed(names)) }
+}
+
+fn quorum(quorum: &Quorum) -> String {
+    let leader = quorum.leader.as_ref().map_or("no leader".to_owned(), |pod| format!("{pod} leads"));
+    let lag = quorum.lag.map(|lag| format!("; lag {}", counted(lag, "record"))).unwrap_or_default();
+    format!("{leader}; {} of {} run{lag}", quorum.running, quorum.members)
+}
+
+fn partitions(kafka: &Kafka) -> String {
+    let [all, offline, behind, unwritable] =
+        [&kafka.partitions, &kafka.offline, &kafka.under_replicated, &kafka.under_min_isr].map(number);
+    format!("{all} in all; {offline} offline; {behind} under-replicated; {unwritable} under min ISR")
+}
+
+fn moves(kafka: &Kafka) -> String {
+    let moving = format!("{} moving", number(&kafka.moving));
+    let (Fact::Known(throttles), Fact::Known(cordons)) = (&kafka.throttles, &kafka.cordons) else {
+        return format!("{moving}; throttles and cordons unknown");
+    };
+    let rates: BTreeSet<u64> = throttles.iter().filter_map(|throttle| throttle.value.parse().ok()).collect();
+    let throttle = match rates.first() {
+        Some(lowest) => format!("throttle of {}/s on {}", bytes(*lowest), brokers(throttles)),
+        None => "no throttle".to_owned(),
+    };
+    let cordon = if cordons.is_empty() { "no cordon".to_owned() } else { format!("cordon on {}", brokers(cordons)) };
+    format!("{moving}; {throttle}; {cordon}")
+}
+
+fn brokers(settings: &[Setting]) -> String {
+    let Some(ids) = settings.iter().map(|setting| setting.broker).collect::<Option<BTreeSet<u64>>>() else {
+        return "all brokers".to_owned();
+    };
+    let noun = if ids.len() == 1 { "broker" } else { "brokers" };
+    format!("{noun} {}", listed(&Vec::from_iter(ids.iter().map(u64::to_string))))
+}
+
+fn tally(tally: &Tally) -> String {
+    format!("{} in all; {}", tally.total, named(&tally.failed, "failed"))
+}
+
+fn mirror(mirror: &Mirror) -> String {
+    let rpo = mirror.rpo_seconds.map(|seconds| format!("; RPO {seconds} s")).unwrap_or_default();
+    format!("{}: lag {}{rpo}", mirror.name, told(&mirror.lag_seconds, |seconds| format!("{seconds} s")))
+}
+
+/// An estimate is a lower bound.
+pub fn percent(disk: &Disk) -> String {
+    format!("{}{} %", if disk.is_measured { "" } else { "≥" }, disk.percent())
+}
+
+pub fn bytes(count: u64) -> String {
+    let (mut amount, mut unit) = (count as f64, "B");
+    for larger in ["KiB", "MiB", "GiB", "TiB", "PiB"] {
+        if amount >= 999.95 {
+            (amount, unit) = (amount / 1024.0, larger);
+        }
+    }
+    if unit == "B" { format!("{count} B") } else { format!("{amount:.1} {unit}") }
+}

@@ -1,0 +1,203 @@
+//! Why a pod is not Ready, a workload lacks pods, or a Job has failed.
+
+use kube_verdict::pod::items;
+use serde_json::Value;
+
+use super::rollout::{has, pods_of};
+use super::{Evidence, Fact, log, pod};
+use crate::manifest::json::text;
+
+/// No cause is longer. An exception can have a whole configuration in its message.
+const MOST_CHARACTERS: usize = 400;
+
+/// What is wrong with a pod.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Trouble {
+    Unschedulable,
+    /// The kubelet cannot start a container: an image, a Secret or a volume is missing.
+    CannotStart,
+    OutOfMemory,
+    Crashes,
+    /// Its start script waits for other pods.
+    Waits,
+    NotReady,
+    Stops,
+}
+
+#[derive(Clone, Debug)]
+pub struct Cause {
+    pub trouble: Trouble,
+    pub text: String,
+}
+
+/// The log that explains a pod.
+pub struct LogSource<'v> {
+    pub container: &'v str,
+    pub is_previous: bool,
+}
+
+/// Returns the container that keeps a pod from being Ready, or that has ended it.
+fn culprit(pod: &Value) -> Option<&Value> {
+    let statuses = items(&pod["status"], "initContainerStatuses").chain(items(&pod["status"], "containerStatuses"));
+    statuses.filter(|status| status["state"]["terminated"]["exitCode"] != 0).find(|status| status["ready"] != true)
+}
+
+/// Returns how a container has failed last.
+fn failure(container: &Value) -> Option<&Value> {
+    let ends = [&container["state"]["terminated"], &container["lastState"]["terminated"]];
+    // The kubelet reports `Unknown` after a restart of the node.
+    ends.into_iter().find(|end| end["exitCode"].as_i64().is_some_and(|code| code != 0) && end["reason"] != "Unknown")
+}
+
+/// Returns the log that [`of_pod`] needs, if any.
+pub fn log_source(pod: &Value) -> Option<LogSource<'_>> {
+    let container = culprit(pod).filter(|_| !pod::is_stopping(pod))?;
+    let (is_running, failure) = (container["state"]["running"].is_object(), failure(container));
+    let is_needed = failure.map_or(is_running, |end| end["reason"] != "OOMKilled");
+    is_needed.then(|| LogSource { container: text(container, "/name"), is_previous: is_running && failure.is_some() })
+}
+
+/// Explains a pod that is not Ready.
+pub fn of_pod(pod: &Value, evidence: &Evidence) -> Cause {
+    let (trouble, text) = explain(pod, evidence);
+    Cause { trouble, text: shortened(&text) }
+}
+
+fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
+    if pod::is_stopping(pod) {
+        let hold = evidence.holds.get(pod::name(pod)).map(|hold| format!("it waits for other nodes: {hold}"));
+        return (Trouble::Stops, hold.unwrap_or("it stops as soon as the others can do without it".to_owned()));
+    }
+    let is_unscheduled = |condition: &&Value| condition["type"] == "PodScheduled" && condition["status"] == "False";
+    if let Some(condition) = items(&pod["status"], "conditions").find(is_unscheduled) {
+        // The rest says that evicting other pods would not help.
+        let message = text(condition, "/message").split(" preemption:").next().unwrap_or_default();
+        return (Trouble::Unschedulable, claim_warning(pod, &evidence.events).unwrap_or(message).to_owned());
+    }
+    if pod["status"]["reason"] == "Evicted" {
+        return (Trouble::Crashes, format!("evicted: {}", text(pod, "/status/message")));
+    }
+    let warning = warning(pod, &evidence.events);
+    let Some(container) = culprit(pod) else {
+        let otherwise = match pod["spec"]["nodeName"].as_str() {
+            Some(node) => format!("its node {node} does not report it as Ready"),
+            None => "it has not been scheduled yet".to_owned(),
+        };
+        return (Trouble::NotReady, warning.or(claim_warning(pod, &evidence.events)).map_or(otherwise, str::to_owned));
+    };
+    let waiting = &container["state"]["waiting"];
+    let log = evidence.logs.get(pod::name(pod)).cloned().unwrap_or_default();
+    let is_blocked =
+        waiting.is_object() && !["CrashLoopBackOff", "PodInitializing"].contains(&text(waiting, "/reason"));
+    if let Some(end) = failure(container).filter(|_| !is_blocked) {
+        return of_failure(pod, container, end, &log, &evidence.events);
+    }
+    if waiting.is_object() {
+        return match (waiting["message"].as_str(), warning) {
+            (Some(message), _) => (Trouble::CannotStart, format!("{}: {message}", text(waiting, "/reason"))),
+            (None, Some(warning)) => (Trouble::CannotStart, warning.to_owned()),
+            (None, None) => (Trouble::NotReady, "its container is being created".to_owned()),
+        };
+    }
+    if let Some(awaited) = log.known().and_then(|log| log::awaited(log)) {
+        return (Trouble::Waits, awaited);
+    }
+    // A process that starts fails its startup probe for a while, and some probes print nothing.
+    let probe = warning.and_then(|said| said.strip_prefix("Readiness probe failed:")).map(str::trim);
+    let probe = probe.filter(|said| !said.is_empty() && !said.contains("refused")).map(str::to_owned);
+    let complaint =
+        || log.known().and_then(|log| log::latest_complaint(log)).map(|line| format!("its log says: {line}"));
+    (Trouble::NotReady, probe.or_else(complaint).unwrap_or("it is starting".to_owned()))
+}
+
+fn of_failure(pod: &Value, container: &Value, end: &Value, log: &Fact<String>, events: &[Value]) -> (Trouble, String) {
+    if end["reason"] == "OOMKilled" {
+        return (Trouble::OutOfMemory, out_of_memory(pod, container));
+    }
+    let is_own = |event: &&Value| event["involvedObject"]["uid"] == pod["metadata"]["uid"];
+    let is_liveness = |message: &&str| message.starts_with("Liveness probe failed");
+    let is_killed = end["exitCode"] == 137 || end["exitCode"] == 143;
+    let probe =
+        events.iter().filter(is_own).map(|event| text(event, "/message")).find(is_liveness).filter(|_| is_killed);
+    let cause = match (probe.or(end["message"].as_str().filter(|_| end["reason"] == "StartError")), log) {
+        (Some(said), _) => said.to_owned(),
+        (None, Fact::Known(log)) if is_killed => format!("it was killed; its log ends with: {}", log::fatal_cause(log)),
+        (None, Fact::Known(log)) => log::fatal_cause(log),
+        (None, Fact::Unknown(reason)) => format!("its log is unknown, because {reason}"),
+    };
+    (Trouble::Crashes, format!("{cause} (exit code {})", end["exitCode"]))
+}
+
+/// Describes the OOM kill of a container, given its status.
+pub fn out_of_memory(pod: &Value, status: &Value) -> String {
+    let mut containers = items(&pod["spec"], "initContainers").chain(items(&pod["spec"], "containers"));
+    let spec = containers.find(|container| container["name"] == status["name"]);
+    let name = text(status, "/name");
+    match spec.and_then(|container| container["resources"]["limits"]["memory"].as_str()) {
+        Some(limit) => format!("OOMKilled: container {name} needs more memory than its limit of {limit}"),
+        None => format!("OOMKilled: the node has run out of memory for container {name}"),
+    }
+}
+
+/// Returns the pods that keep a workload or Job from being complete, the newest first.
+pub fn suspects<'v>(object: &Value, pods: &'v [Value]) -> Vec<&'v Value> {
+    let is_suspect = |pod: &&Value| match object["kind"] == "Job" {
+        true => pod["status"]["phase"] != "Succeeded" && !has(pod, "Ready"),
+        false => pod::is_server(pod) && !pod::is_ready(pod),
+    };
+    let mut suspects: Vec<&Value> = pods_of(object, pods).into_iter().rev().filter(is_suspect).collect();
+    // The last try of a Job says more than the next one, which only starts.
+    suspects.sort_by_key(|pod| pod["status"]["phase"] != "Failed");
+    suspects
+}
+
+/// Returns why Kubernetes does not create the pods of a workload or Job, or has given up on it.
+pub fn of_controller(object: &Value, events: &[Value]) -> Option<String> {
+    let is_failure = |condition: &&Value| {
+        condition["status"] == "True" && (condition["type"] == "ReplicaFailure" || condition["type"] == "Failed")
+    };
+    let condition = items(&object["status"], "conditions").find(is_failure).map(|entry| text(entry, "/message"));
+    condition.or_else(|| warning(object, events)).map(shortened)
+}
+
+/// Returns the latest warning about an object.
+fn warning<'v>(object: &Value, events: &'v [Value]) -> Option<&'v str> {
+    // The scheduler's complaints are over once a pod has a node, and a back-off only follows from a failure.
+    let is_current = |event: &&Value| !["FailedScheduling", "BackOff"].contains(&text(event, "/reason"));
+    latest(events.iter().filter(|event| event["involvedObject"]["uid"] == object["metadata"]["uid"]).filter(is_current))
+}
+
+/// Returns why a PVC of a pod gets no volume, such as a missing StorageClass.
+fn claim_warning<'v>(pod: &Value, events: &'v [Value]) -> Option<&'v str> {
+    let disks = pod::disks(pod);
+    let is_own = |event: &&Value| {
+        let about = &event["involvedObject"];
+        about["kind"] == "PersistentVolumeClaim"
+            && disks.iter().any(|disk| disk.claim == about["name"].as_str())
+            && time(event) >= text(pod, "/metadata/creationTimestamp")
+    };
+    let is_waiting = |condition: &Value| {
+        ["PersistentVolumeClaim", "volume"].iter().any(|word| text(condition, "/message").contains(word))
+    };
+    let is_placed =
+        items(&pod["status"], "conditions").next().is_some() && !items(&pod["status"], "conditions").any(is_waiting);
+    latest(events.iter().filter(is_own)).filter(|_| !is_placed)
+}
+
+fn latest<'v>(events: impl Iterator<Item = &'v Value>) -> Option<&'v str> {
+    events.max_by_key(|event| time(event)).map(|event| text(event, "/message"))
+}
+
+fn time(event: &Value) -> &str {
+    let times = ["/lastTimestamp", "/series/lastObservedTime", "/eventTime"].map(|path| text(event, path));
+    times.into_iter().max().unwrap_or_default()
+}
+
+/// Returns a text from the cluster as one line of limited length.
+pub fn shortened(text: &str) -> String {
+    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    match line.char_indices().nth(MOST_CHARACTERS) {
+        Some((end, _)) => format!("{}...", &line[..end]),
+        None => line,
+    }
+}

@@ -1,0 +1,173 @@
+//! Brokers and partitions: replication, load, moves, throttles and cordons.
+
+use std::collections::BTreeMap;
+
+use kube_verdict::source::counted;
+use serde::Serialize;
+use serde_json::Value;
+
+use super::quorum::{Quorum, has_pods, silence};
+use super::{Findings, Problem, listed};
+use crate::observe::metrics::{IS_ACTIVE, Metrics};
+use crate::observe::read::POD;
+use crate::observe::{Fact, Observation, pod};
+
+pub(super) const LOG_SIZE: &str = "kafka_log_log_size";
+pub(super) const OFFLINE_DISKS: &str = "kafka_log_logmanager_offlinelogdirectorycount";
+const STATE: &str = "kafka_server_kafkaserver_brokerstate";
+const LEADERS: &str = "kafka_server_replicamanager_leadercount";
+const CORDON: &str = "cordoned.log.dirs";
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Kafka {
+    pub brokers: Vec<Broker>,
+    pub partitions: Fact<u64>,
+    pub offline: Fact<u64>,
+    pub under_replicated: Fact<u64>,
+    pub under_min_isr: Fact<u64>,
+    /// Partitions whose replicas move to other brokers.
+    pub moving: Fact<u64>,
+    pub throttles: Fact<Vec<Setting>>,
+    pub cordons: Fact<Vec<Setting>>,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Broker {
+    pub id: Option<u64>,
+    pub pod: String,
+    #[serde(rename = "down")]
+    pub is_down: bool,
+    pub load: Fact<Load>,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Load {
+    pub bytes: u64,
+    pub leaders: u64,
+}
+
+/// A dynamic property of a broker.
+#[derive(Debug, Serialize)]
+pub struct Setting {
+    /// `None` means all brokers.
+    pub broker: Option<u64>,
+    pub property: String,
+    pub value: String,
+}
+
+/// Returns `None` if the platform has no brokers of its own.
+pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Findings) -> Option<Kafka> {
+    if !has_pods(observation, |pod| pod::component(pod) == "kafka") {
+        return None;
+    }
+    // A pool may have only the role of a controller.
+    let only_controls = |reading: &Metrics| reading.count(STATE).is_none() && reading.count(IS_ACTIVE).is_some();
+    let is_broker =
+        |pod: &&Value| pod::component(pod) == "kafka" && !observation.reading(pod).is_some_and(only_controls);
+    let pods: Vec<&Value> = observation.servers().filter(is_broker).collect();
+    let brokers: Vec<Broker> = pods.iter().map(|pod| broker(observation, pod, findings)).collect();
+    let down: Vec<String> =
+        pods.iter().filter(|pod| !pod::is_ready(pod)).map(|pod| pod::name(pod).to_owned()).collect();
+    let unread = observation.unread.get(POD).cloned();
+    if pods.is_empty() && unread.is_none() {
+        let problem = Problem::new("missing-pods", "kafka", "no broker has a pod");
+        findings.problem(problem.fix("Apply the values again.").runbook("KafkaPodsMissing"));
+    }
+
+    let leader = quorum.and_then(|quorum| observation.readings.get(quorum.leader.as_ref()?)?.known());
+    let of_leader = |name: &str| leader?.count(&format!("kafka_controller_kafkacontroller_{name}"));
+    let mut of_controller = |name: &str| match (of_leader(name), leader) {
+        (Some(count), _) => Fact::Known(count),
+        (None, Some(_)) => {
+            findings.needed("partitions", Fact::Unknown("the controller does not report them".to_owned()))
+        }
+        (None, None) => Fact::Unknown("no controller is known to lead".to_owned()),
+    };
+    let (partitions, offline) = (of_controller("globalpartitioncount"), of_controller("offlinepartitionscount"));
+    let mut of_brokers = |name: &str| {
+        let count = |pod: &Value| observation.reading(pod)?.count(&format!("kafka_server_replicamanager_{name}"));
+        let counts: Vec<u64> = pods.iter().filter_map(|pod| count(pod)).collect();
+        let silent: Vec<&&Value> = pods.iter().filter(|pod| pod::is_ready(pod) && count(pod).is_none()).collect();
+        silent.iter().for_each(|pod| findings.gap(pod::name(pod), &silence(observation, pod)));
+        // What some brokers count is a problem, whatever the others would add.
+        match (counts.iter().fold(0, |sum: u64, count| sum.saturating_add(*count)), silent.first()) {
+            (0, Some(pod)) => Fact::Unknown(silence(observation, pod)),
+            _ if counts.is_empty() => Fact::Unknown(unread.clone().unwrap_or("no broker runs".to_owned())),
+            (sum, _) => Fact::Known(sum),
+        }
+    };
+    let [under_replicated, under_min_isr, moving] =
+        ["underreplicatedpartitions", "underminisrpartitioncount", "reassigningpartitions"].map(&mut of_brokers);
+
+    let cause = match (down.is_empty(), of_leader("fencedbrokercount")) {
+        (false, _) => format!("not Ready: {}", listed(&down)),
+        (true, Some(fenced @ 1..)) => format!("the controller does not hear from {}", counted(fenced, "broker")),
+        (true, _) => "all brokers run, so a replica is slow, or its disk has failed".to_owned(),
+    };
+    for (count, kind, text, alert) in [
+        (&offline, "offline-partitions", "offline, so nobody can read or write there", "KafkaPartitionsOffline"),
+        (&under_min_isr, "under-min-isr", "under min ISR, so writes with acks=all fail", "KafkaBelowMinInsyncReplicas"),
+        (&under_replicated, "under-replicated", "under-replicated", "KafkaReplicasBehind"),
+    ] {
+        if let Fact::Known(count @ 1..) = count {
+            findings.problem(Problem::new(kind, &counted(*count, "partition"), text).cause(&cause).runbook(alert));
+        }
+    }
+    let ready = (pods.len() - down.len()) as u64;
+    let is_counted = brokers.iter().all(|broker| broker.load.known().is_some());
+    match (of_leader("activebrokercount"), of_leader("fencedbrokercount")) {
+        (Some(active), _) if active < ready && is_counted => {
+            let problem = Problem::new(
+                "broker-fenced",
+                "brokers",
+                format!("{ready} are Ready, but the controller hears from {active}"),
+            );
+            findings.problem(problem.runbook("KafkaBrokerFenced"));
+        }
+        (_, Some(fenced)) if fenced > down.len() as u64 => {
+            let warning = Problem::new("broker-fenced", &counted(fenced, "broker"), "registered, but not heard from");
+            findings.warning(warning.runbook("KafkaBrokerFenced"));
+        }
+        _ => {}
+    }
+
+    let settings = match pods.iter().any(|pod| pod::is_ready(pod)) {
+        true => findings.needed("throttles and cordons", observation.settings.clone()),
+        false => observation.settings.clone(),
+    };
+    let [throttles, cordons] = [false, true].map(|is_cordon| settings.map(|all| listed_settings(all, is_cordon)));
+    Some(Kafka { brokers, partitions, offline, under_replicated, under_min_isr, moving, throttles, cordons })
+}
+
+fn broker(observation: &Observation, pod: &Value, findings: &mut Findings) -> Broker {
+    let (name, reading) = (pod::name(pod), observation.reading(pod));
+    let count = |series| reading?.count(series);
+    if let Some(state) = count(STATE).filter(|state| *state != 3 && pod::is_ready(pod)) {
+        let problem = Problem::new("broker-state", name, "Ready, but does not serve");
+        let logs = super::workloads::logs(observation, pod, pod::component(pod), false);
+        findings.problem(problem.cause(&format!("its state is {state}, not 3 (running)")).next(logs));
+    }
+    let load = match (reading, count(LEADERS)) {
+        (Some(reading), Some(leaders)) => {
+            let partitions = reading.samples(LOG_SIZE).iter().filter(|log| log.label("topic") != "__cluster_metadata");
+            Fact::Known(Load { bytes: partitions.map(|log| log.value).sum::<f64>() as u64, leaders })
+        }
+        _ if pod::is_ready(pod) => Fact::Unknown(silence(observation, pod)),
+        _ => Fact::Unknown("it is down".to_owned()),
+    };
+    Broker { id: pod::node_id(pod), pod: name.to_owned(), is_down: load.known().is_none() && !pod::is_ready(pod), load }
+}
+
+fn listed_settings(all: &BTreeMap<(String, String), String>, is_cordon: bool) -> Vec<Setting> {
+    let wanted = all.iter().filter(|((_, property), _)| (property == CORDON) == is_cordon);
+    let mut settings: Vec<Setting> = wanted
+        .map(|((broker, property), value)| Setting {
+            broker: broker.parse().ok(),
+            property: property.clone(),
+            value: value.clone(),
+        })
+        .collect();
+    settings.sort_by_key(|setting| setting.broker);
+    settings
+}

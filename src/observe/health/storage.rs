@@ -1,0 +1,149 @@
+//! How full the disks are, and when the certificates expire.
+
+use std::collections::BTreeMap;
+
+use kube_verdict::source::counted;
+use kube_verdict::text::Quantity;
+use serde::Serialize;
+use serde_json::Value;
+
+use super::kafka::{LOG_SIZE, OFFLINE_DISKS};
+use super::{Findings, Problem};
+use crate::manifest::json::text;
+use crate::observe::{Fact, Observation, advice, pod};
+
+/// The default threshold of the alert KafkaDiskNearlyFull, in percent.
+const FULL: u64 = 90;
+const FILLING: u64 = 80;
+/// The default threshold of the alert KafkaCertificateExpires.
+const RENEWAL_DAYS: i64 = 14;
+const DAY: i64 = 86_400;
+
+#[derive(Debug, Serialize)]
+pub struct Disk {
+    pub pod: String,
+    /// The names of the volumes. An estimate covers all of a pod.
+    pub volumes: Vec<String>,
+    pub used: u64,
+    pub size: u64,
+    /// False if `used` is only what Kafka's logs take, and `size` what the PVCs say.
+    #[serde(rename = "measured")]
+    pub is_measured: bool,
+}
+
+impl Disk {
+    pub fn percent(&self) -> u64 {
+        (self.used as f64 * 100.0 / self.size.max(1) as f64) as u64
+    }
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Certificate {
+    /// `SECRET/KEY`.
+    pub name: String,
+    /// Seconds since 1970.
+    pub not_after: i64,
+    pub days_left: i64,
+}
+
+fn estimate(observation: &Observation, pod: &Value) -> Option<Disk> {
+    let size = |disk: &pod::Disk| {
+        let claim = observation.claims.iter().find(|claim| Some(pod::name(claim)) == disk.claim)?;
+        u64::try_from(Quantity::parse(text(claim, "/status/capacity/storage"))?.value()).ok()
+    };
+    let disks = pod::disks(pod);
+    Some(Disk {
+        pod: pod::name(pod).to_owned(),
+        volumes: disks.iter().map(|disk| disk.name.to_owned()).collect(),
+        used: observation.reading(pod)?.count(LOG_SIZE)?,
+        size: disks.iter().try_fold(0, |sum: u64, disk| sum.checked_add(size(disk)?)).filter(|size| *size > 0)?,
+        is_measured: false,
+    })
+}
+
+/// True if a pod should measure its disks. Its partitions may be all on one of them, and other files take space too.
+pub fn may_be_full(observation: &Observation, pod: &Value) -> bool {
+    let has_failed = observation.reading(pod).and_then(|reading| reading.count(OFFLINE_DISKS)) > Some(0);
+    let is_large = estimate(observation, pod).is_some_and(|disk| disk.percent() >= FILLING - 10);
+    !pod::disks(pod).is_empty() && (has_failed || is_large || !pod::is_ready(pod))
+}
+
+pub fn disks(observation: &Observation, findings: &mut Findings) -> Vec<Disk> {
+    let mut disks = Vec::new();
+    for pod in observation.servers() {
+        let name = pod::name(pod);
+        let interior = observation.interiors.get(name);
+        let measured = interior.and_then(Fact::known).map(|interior| &interior.disks);
+        if let Some(interior) =
+            interior.filter(|_| pod::is_ready(pod) && measured.map_or(0, BTreeMap::len) < pod::disks(pod).len())
+        {
+            findings.gap("disk use", interior.reason().unwrap_or(&format!("`df` has failed in {name}")));
+        }
+        match measured {
+            Some(measured) => disks.extend(measured.iter().map(|(volume, (used, available))| Disk {
+                pod: name.to_owned(),
+                volumes: vec![volume.clone()],
+                used: *used,
+                size: used.saturating_add(*available),
+                is_measured: true,
+            })),
+            None => disks.extend(estimate(observation, pod)),
+        }
+    }
+    for disk in disks.iter().filter(|disk| disk.percent() >= FILLING) {
+        let text = format!("disk {} is {} % full", disk.volumes.join("+"), disk.percent());
+        let finding = Problem::new("disk-full", &disk.pod, text).fix(advice::GROW_DISK).runbook("KafkaDiskNearlyFull");
+        if disk.percent() >= FULL { findings.problem(finding) } else { findings.warning(finding) }
+    }
+    for pod in observation.servers() {
+        if let Some(failed @ 1..) = observation.reading(pod).and_then(|reading| reading.count(OFFLINE_DISKS)) {
+            let text = format!("has stopped using {}", counted(failed, "disk"));
+            findings.problem(Problem::new("disk-failed", pod::name(pod), text).runbook("KafkaDiskFailed"));
+        }
+    }
+    disks
+}
+
+/// Returns the mounted certificates, the first to expire first.
+pub fn certificates(observation: &Observation, findings: &mut Findings) -> Vec<Certificate> {
+    let mut ends: BTreeMap<&str, i64> = BTreeMap::new();
+    for pod in observation.servers() {
+        match observation.interiors.get(pod::name(pod)) {
+            Some(Fact::Known(interior)) => {
+                for (name, end) in &interior.certificates {
+                    if let Fact::Known(end) = findings.needed(&format!("certificate {name}"), end.clone()) {
+                        ends.entry(name).and_modify(|known| *known = end.min(*known)).or_insert(end);
+                    }
+                }
+            }
+            Some(Fact::Unknown(reason)) if pod::is_ready(pod) && !pod::certificates(pod).is_empty() => {
+                findings.gap("certificates", reason)
+            }
+            _ => {}
+        }
+    }
+    let certificate = |(name, not_after): (&str, i64)| Certificate {
+        name: name.to_owned(),
+        not_after,
+        days_left: (not_after - observation.time).div_euclid(DAY),
+    };
+    let mut certificates: Vec<Certificate> = ends.into_iter().map(certificate).collect();
+    certificates.sort_by_key(|certificate| certificate.not_after);
+    for Certificate { name, days_left, .. } in
+        certificates.iter().filter(|certificate| certificate.days_left < RENEWAL_DAYS)
+    {
+        let finding = |kind, text: String| {
+            let fix = "Renew it: with `cpgen secrets --renew`, or where it was issued.";
+            Problem::new(kind, name, text).fix(fix).runbook("KafkaServedCertificateExpires")
+        };
+        match *days_left < 0 {
+            true => findings.problem(finding("certificate-expired", "the certificate has expired".to_owned())),
+            false => findings.warning(finding(
+                "certificate-expires",
+                format!("the certificate expires within {}", counted(days_left + 1, "day")),
+            )),
+        }
+    }
+    certificates
+}

@@ -1,0 +1,185 @@
+//! The pods of each component, and the Jobs.
+
+use std::collections::BTreeMap;
+
+use kube_verdict::pod::items;
+use serde::Serialize;
+use serde_json::Value;
+use time::{Date, Month};
+
+use super::{Findings, Problem};
+use crate::manifest::json::text;
+use crate::observe::cause::{self, Trouble};
+use crate::observe::read::POD;
+use crate::observe::rollout::{self, has, pods_of};
+use crate::observe::{Fact, Observation, advice, pod};
+
+/// The kind of a pod that only waits for others.
+pub const WAITING: &str = "waiting";
+
+/// A restart is worth a warning for so many seconds.
+const RECENT: i64 = 3600;
+
+/// A StatefulSet or Deployment.
+#[derive(Debug, Serialize)]
+pub struct Component {
+    pub name: String,
+    pub component: String,
+    pub ready: u64,
+    pub replicas: u64,
+    /// The number of pods by the tag of their image.
+    pub versions: BTreeMap<String, usize>,
+    /// How far a rolling update is.
+    pub rollout: Option<String>,
+}
+
+#[derive(Debug, Default, Serialize)]
+pub struct Jobs {
+    pub running: Vec<String>,
+    pub failed: Vec<String>,
+}
+
+pub fn components(observation: &Observation, findings: &mut Findings) -> Vec<Component> {
+    for pod in observation.servers() {
+        match pod::is_ready(pod) {
+            true => note_restart(observation, pod, findings),
+            false => findings.problem(of_pod(observation, pod)),
+        }
+    }
+    let component = |workload: &Value| {
+        let (name, progress) = (pod::name(workload), rollout::of(workload, false));
+        let pods: Vec<&Value> =
+            pods_of(workload, &observation.pods).into_iter().filter(|pod| pod::is_server(pod)).collect();
+        let sees_pods = !observation.unread.contains_key(POD);
+        let ready = match sees_pods {
+            true => pods.iter().filter(|pod| pod::is_ready(pod)).count() as u64,
+            false => workload["status"]["readyReplicas"].as_u64().unwrap_or(0),
+        };
+        if if sees_pods { lacks_pods(workload, &observation.pods) } else { ready < progress.total } {
+            let cause = cause::of_controller(workload, &observation.evidence.events).unwrap_or_default();
+            let problem = Problem::new("missing-pods", name, format!("{ready} of {} pods are Ready", progress.total));
+            findings.problem(problem.cause(&cause).next(describe(observation, workload)).advised());
+        }
+        let mut versions = BTreeMap::new();
+        pods.iter().for_each(|pod| *versions.entry(pod::version(pod).to_owned()).or_default() += 1);
+        Component {
+            name: name.to_owned(),
+            component: pod::component(workload).to_owned(),
+            ready,
+            replicas: progress.total,
+            versions,
+            rollout: (!progress.is_complete).then_some(progress.text),
+        }
+    };
+    observation.workloads().map(component).collect()
+}
+
+/// True if Kubernetes has not created all pods of a workload, or none of a Job.
+pub fn lacks_pods(object: &Value, pods: &[Value]) -> bool {
+    let counts = |pod: &&&Value| object["kind"] == "Job" || pod::is_server(pod);
+    (pods_of(object, pods).iter().filter(counts).count() as u64) < object["spec"]["replicas"].as_u64().unwrap_or(1)
+}
+
+fn of_pod(observation: &Observation, pod: &Value) -> Problem {
+    let cause = cause::of_pod(pod, &observation.evidence);
+    let (kind, text, fix) = match cause.trouble {
+        Trouble::Unschedulable => ("unschedulable", "cannot be scheduled", ""),
+        Trouble::CannotStart => ("cannot-start", "cannot start", ""),
+        Trouble::OutOfMemory => ("out-of-memory", "killed for lack of memory", ""),
+        Trouble::Crashes => ("crash", "crashes", "If a change has caused this, apply the previous values again."),
+        Trouble::Waits => (WAITING, "waits for other pods", ""),
+        Trouble::NotReady => ("not-ready", "not Ready", ""),
+        Trouble::Stops => ("stopping", "stops", "Do not kill it. It stops by itself when that is safe."),
+    };
+    let next = match cause::log_source(pod) {
+        Some(source) => logs(observation, pod, source.container, source.is_previous),
+        None => describe(observation, pod),
+    };
+    let problem = Problem::new(kind, pod::name(pod), text).cause(&cause.text).fix(fix).next(next);
+    if matches!(cause.trouble, Trouble::Waits | Trouble::Stops) { problem } else { problem.advised() }
+}
+
+/// Warns about a pod that is Ready again after a recent failure.
+fn note_restart(observation: &Observation, pod: &Value, findings: &mut Findings) {
+    for status in items(&pod["status"], "containerStatuses") {
+        let end = &status["lastState"]["terminated"];
+        let is_recent = seconds(text(end, "/finishedAt")).is_some_and(|time| observation.time - time < RECENT);
+        if !is_recent || end["exitCode"] == 0 {
+            continue;
+        }
+        let warning = Problem::new("restarted", pod::name(pod), "restarted within the last hour");
+        let warning = warning.next(logs(observation, pod, text(status, "/name"), true));
+        findings.warning(match end["reason"] == "OOMKilled" {
+            true => warning.cause(&cause::out_of_memory(pod, status)).fix(advice::MORE_MEMORY),
+            false => warning.cause(&format!("exit code {}", end["exitCode"])),
+        });
+    }
+}
+
+/// Reads a time of Kubernetes, such as `2026-01-31T12:00:00Z`.
+fn seconds(time: &str) -> Option<i64> {
+    let part = |start: usize| time.get(start..start + 2)?.parse::<u8>().ok();
+    let date =
+        Date::from_calendar_date(time.get(..4)?.parse().ok()?, Month::try_from(part(5)?).ok()?, part(8)?).ok()?;
+    Some(date.with_hms(part(11)?, part(14)?, part(17)?).ok()?.assume_utc().unix_timestamp())
+}
+
+/// Returns the Jobs that run or have failed. One is over when a later Job for the same work is complete or has failed too.
+pub fn open_jobs(observation: &Observation) -> Vec<&Value> {
+    let work = |job: &'_ Value| {
+        let keys = ["app.kubernetes.io/name", "app.kubernetes.io/component", "cpgen.dev/team", "cpgen.dev/stage"];
+        format!("{:?} {:?}", keys.map(|key| pod::label(job, key)), pod::creator(job))
+    };
+    let jobs = || observation.objects.iter().filter(|object| object["kind"] == "Job" && !pod::is_stopping(object));
+    let mut last_ended: BTreeMap<String, &str> = BTreeMap::new();
+    for job in jobs().filter(|job| has(job, "Complete") || has(job, "Failed")) {
+        let latest = last_ended.entry(work(job)).or_default();
+        *latest = text(job, "/metadata/creationTimestamp").max(latest);
+    }
+    let is_current = |job: &&Value| {
+        last_ended.get(&work(job)).is_none_or(|latest| text(job, "/metadata/creationTimestamp") >= *latest)
+    };
+    jobs().filter(|job| !has(job, "Complete") && job["spec"]["suspend"] != true).filter(is_current).collect()
+}
+
+pub fn jobs(observation: &Observation, findings: &mut Findings) -> Fact<Jobs> {
+    if let Some(reason) = observation.unread.get("job.batch") {
+        return Fact::Unknown(reason.clone());
+    }
+    let mut jobs = Jobs::default();
+    for job in open_jobs(observation) {
+        let (name, has_failed) = (pod::name(job), has(job, "Failed"));
+        if has_failed { &mut jobs.failed } else { &mut jobs.running }.push(name.to_owned());
+        let suspect = cause::suspects(job, &observation.pods).into_iter().next();
+        let is_stuck = |pod: &&Value| {
+            !matches!(
+                cause::of_pod(pod, &observation.evidence).trouble,
+                Trouble::NotReady | Trouble::Waits | Trouble::Stops
+            )
+        };
+        let of_pod = suspect.filter(is_stuck).map(|pod| of_pod(observation, pod));
+        let is_without_pod = has_failed || lacks_pods(job, &observation.pods);
+        let of_controller = || {
+            let cause = cause::of_controller(job, &observation.evidence.events).filter(|_| is_without_pod)?;
+            Some(Problem::default().cause(&cause).next(describe(observation, job)).advised())
+        };
+        let Some(found) = of_pod.or_else(of_controller).or(has_failed.then(Problem::default)) else { continue };
+        let (kind, text) =
+            if has_failed { ("job-failed", "this Job has failed") } else { ("job-stuck", "this Job does not get on") };
+        let fix = advice::about(&found.cause)
+            .map_or("Correct the cause. `cpgen apply` then runs the Job again.", |advice| advice.fix);
+        findings.problem(Problem::new(kind, name, text).cause(&found.cause).fix(fix).next(found.next));
+    }
+    Fact::Known(jobs)
+}
+
+fn describe(observation: &Observation, object: &Value) -> String {
+    let kind = text(object, "/kind").to_lowercase();
+    format!("kubectl describe -n {} {kind} {}", observation.namespace, pod::name(object))
+}
+
+pub(super) fn logs(observation: &Observation, pod: &Value, container: &str, is_previous: bool) -> String {
+    let container = if pod::main(pod)["name"] == container { String::new() } else { format!(" -c {container}") };
+    let previous = if is_previous { " --previous" } else { "" };
+    format!("kubectl logs -n {} {}{container}{previous}", observation.namespace, pod::name(pod))
+}

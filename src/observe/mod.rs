@@ -1,0 +1,139 @@
+//! What runs in a cluster, and whether it is healthy.
+//!
+//! `read` fills an [`Observation`] through kubectl and changes nothing. All other modules are pure: [`diagnose`] turns an
+//! observation into [`Health`], with the cause of each problem. A fact that could not be read is unknown, with a reason.
+
+mod advice;
+mod cause;
+mod certificate;
+pub(crate) mod health;
+mod log;
+mod metrics;
+pub(crate) mod owner;
+mod pod;
+mod read;
+pub(crate) mod record;
+pub(crate) mod rollout;
+
+use std::collections::BTreeMap;
+
+use serde::ser::SerializeMap;
+use serde::{Serialize, Serializer};
+use serde_json::Value;
+
+pub(crate) use health::{Health, Verdict, diagnose};
+use metrics::Metrics;
+pub(crate) use read::{Scope, read, read_all, reason, warnings};
+
+/// Something that was read, or the reason why it could not be.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Fact<T> {
+    Known(T),
+    Unknown(String),
+}
+
+impl<T> Fact<T> {
+    pub fn known(&self) -> Option<&T> {
+        match self {
+            Fact::Known(value) => Some(value),
+            Fact::Unknown(_) => None,
+        }
+    }
+
+    pub fn reason(&self) -> Option<&str> {
+        match self {
+            Fact::Known(_) => None,
+            Fact::Unknown(reason) => Some(reason),
+        }
+    }
+
+    pub fn map<U>(&self, change: impl FnOnce(&T) -> U) -> Fact<U> {
+        match self {
+            Fact::Known(value) => Fact::Known(change(value)),
+            Fact::Unknown(reason) => Fact::Unknown(reason.clone()),
+        }
+    }
+}
+
+impl<T> Default for Fact<T> {
+    fn default() -> Fact<T> {
+        Fact::Unknown("it has not been read".to_owned())
+    }
+}
+
+/// The value itself, or `{"unknown": REASON}`.
+impl<T: Serialize> Serialize for Fact<T> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Fact::Known(value) => value.serialize(serializer),
+            Fact::Unknown(reason) => {
+                let mut map = serializer.serialize_map(Some(1))?;
+                map.serialize_entry("unknown", reason)?;
+                map.end()
+            }
+        }
+    }
+}
+
+/// One platform at one moment.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Observation {
+    pub platform: String,
+    pub namespace: String,
+    /// When it was made, in seconds since 1970.
+    pub time: i64,
+    /// StatefulSets, Deployments and Jobs, with their managers and owners.
+    pub objects: Vec<Value>,
+    pub pods: Vec<Value>,
+    pub claims: Vec<Value>,
+    /// The kinds that could not be listed, each with the reason.
+    pub unread: BTreeMap<String, String>,
+    /// The ConfigMap of `cpgen apply`.
+    pub record: Fact<Option<Value>>,
+    /// The Lease of `cpgen apply`.
+    pub lock: Fact<Option<Value>>,
+    pub evidence: Evidence,
+    /// What the running processes report, by pod.
+    pub readings: BTreeMap<String, Fact<Metrics>>,
+    /// What only a pod itself can see, for the few pods that were entered.
+    pub interiors: BTreeMap<String, Fact<Interior>>,
+    /// The throttles and cordons: values by broker id and property. The empty id stands for all brokers.
+    pub settings: Fact<BTreeMap<(String, String), String>>,
+    /// The number of controllers that Kafka's nodes are configured with.
+    pub voters: Option<usize>,
+}
+
+/// What explains a problem. It is read only if there is one.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Evidence {
+    /// The warnings of the namespace.
+    pub events: Vec<Value>,
+    /// The end of the log that explains a pod best, by pod.
+    pub logs: BTreeMap<String, Fact<String>>,
+    /// Why a stopping pod waits, by pod.
+    pub holds: BTreeMap<String, String>,
+}
+
+/// The files of one pod.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Interior {
+    /// Used and available bytes, by volume.
+    pub disks: BTreeMap<String, (u64, u64)>,
+    /// When each mounted certificate expires, in seconds since 1970, by `SECRET/KEY`.
+    pub certificates: BTreeMap<String, Fact<i64>>,
+}
+
+impl Observation {
+    fn reading(&self, pod: &Value) -> Option<&Metrics> {
+        self.readings.get(pod::name(pod))?.known()
+    }
+
+    fn workloads(&self) -> impl Iterator<Item = &Value> {
+        self.objects.iter().filter(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment")
+    }
+
+    /// Returns the pods that are meant to keep running: not those of Jobs, and not those that a Deployment has replaced.
+    fn servers(&self) -> impl Iterator<Item = &Value> {
+        self.pods.iter().filter(|pod| pod::is_server(pod))
+    }
+}

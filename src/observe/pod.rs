@@ -1,0 +1,159 @@
+//! What the manifest and status of a pod say: its component, its ports, its disks and its certificates.
+
+use std::collections::BTreeMap;
+
+use kube_verdict::pod::items;
+use serde_json::Value;
+
+use super::rollout::has;
+use crate::manifest::json::text;
+
+/// The components on which the others depend, each after those that it waits for.
+const FOUNDATION: [&str; 3] = ["zookeeper", "kraft", "kafka"];
+
+pub fn name(object: &Value) -> &str {
+    text(object, "/metadata/name")
+}
+
+pub fn label<'v>(object: &'v Value, key: &str) -> &'v str {
+    object["metadata"]["labels"][key].as_str().unwrap_or_default()
+}
+
+/// Returns the component of a pod, workload or Job. A selector that a takeover has kept may use the label for something else,
+/// so the name of the main container comes first.
+pub fn component(object: &Value) -> &str {
+    let pod = object["spec"].get("template").unwrap_or(object);
+    let named = pod["metadata"]["annotations"]["kubectl.kubernetes.io/default-container"].as_str();
+    let is_component = |name: &&str| crate::model::component::COMPONENTS.iter().any(|known| known.name == *name);
+    named.filter(is_component).unwrap_or_else(|| label(object, "app.kubernetes.io/name"))
+}
+
+/// Sorts objects so that a cause comes before its effects, and `kafka-2` before `kafka-10`.
+pub fn order(object: &Value) -> (usize, String, usize, String) {
+    let rank = FOUNDATION.iter().position(|name| *name == component(object)).unwrap_or(FOUNDATION.len());
+    let stem = name(object).trim_end_matches(|character: char| character.is_ascii_digit());
+    (rank, stem.to_owned(), name(object).len(), name(object).to_owned())
+}
+
+/// Returns the kind and name of the object that has created this one.
+pub fn creator(object: &Value) -> (&str, &str) {
+    (text(object, "/metadata/ownerReferences/0/kind"), text(object, "/metadata/ownerReferences/0/name"))
+}
+
+/// False for the pods of Jobs, and for those that a Deployment no longer counts.
+pub fn is_server(pod: &Value) -> bool {
+    let has_ended = ["Failed", "Succeeded"].contains(&text(pod, "/status/phase"));
+    pod["spec"]["restartPolicy"].as_str().is_none_or(|policy| policy == "Always")
+        && !(creator(pod).0 == "ReplicaSet" && (has_ended || is_stopping(pod)))
+}
+
+pub fn is_stopping(pod: &Value) -> bool {
+    pod["metadata"]["deletionTimestamp"].is_string()
+}
+
+pub fn is_ready(pod: &Value) -> bool {
+    has(pod, "Ready") && !is_stopping(pod)
+}
+
+/// True if the main container runs, as far as Kubernetes knows.
+pub fn is_running(pod: &Value) -> bool {
+    let is_main = |status: &&Value| status["name"] == main(pod)["name"];
+    items(&pod["status"], "containerStatuses")
+        .find(is_main)
+        .is_some_and(|status| status["state"]["running"].is_object())
+}
+
+/// Returns the container with the component's own process.
+pub fn main(pod: &Value) -> &Value {
+    let containers = &pod["spec"]["containers"];
+    items(&pod["spec"], "containers").find(|container| container["name"] == component(pod)).unwrap_or(&containers[0])
+}
+
+pub fn env<'v>(pod: &'v Value, variable: &str) -> Option<&'v str> {
+    items(main(pod), "env").find(|entry| entry["name"] == variable)?["value"].as_str()
+}
+
+pub fn port(pod: &Value, name: &str) -> Option<u64> {
+    items(main(pod), "ports").find(|port| port["name"] == name)?["containerPort"].as_u64()
+}
+
+/// Returns the tag of the main image.
+pub fn version(pod: &Value) -> &str {
+    let image = text(main(pod), "/image");
+    let named = image.split('@').next().and_then(|name| name.rsplit('/').next()).unwrap_or_default();
+    named.split_once(':').map_or("no tag", |(_, tag)| tag)
+}
+
+/// True for a broker, a KRaft controller, or a node that is both.
+pub fn is_kafka_node(pod: &Value) -> bool {
+    ["kafka", "kraft"].contains(&component(pod))
+}
+
+/// True if the pod is a member of the KRaft quorum. Other nodes of `kafka` wait for controllers or ZooKeeper when they start.
+pub fn is_controller(pod: &Value) -> bool {
+    let waits = env(pod, "CPGEN_WAIT_CONTROLLERS").is_some() || uses_zookeeper(pod);
+    component(pod) == "kraft" || component(pod) == "kafka" && !waits
+}
+
+pub fn uses_zookeeper(pod: &Value) -> bool {
+    env(pod, "CPGEN_WAIT_ZOOKEEPER").is_some()
+}
+
+pub fn node_id(pod: &Value) -> Option<u64> {
+    let ordinal: u64 = name(pod).rsplit('-').next()?.parse().ok()?;
+    ordinal.checked_add(env(pod, "CPGEN_FIRST_ID")?.parse().ok()?)
+}
+
+/// A volume with data.
+pub struct Disk<'v> {
+    pub name: &'v str,
+    pub path: &'v str,
+    /// `None` if it is ephemeral.
+    pub claim: Option<&'v str>,
+}
+
+/// Returns the PVCs of the main container, and the ephemeral disks of a Kafka node.
+pub fn disks(pod: &Value) -> Vec<Disk<'_>> {
+    let disks = mounts(pod).map(|(path, volume)| Disk {
+        name: text(volume, "/name"),
+        path,
+        claim: volume["persistentVolumeClaim"]["claimName"].as_str(),
+    });
+    let is_data = |path: &str| is_kafka_node(pod) && path.contains("/var/lib/kafka/");
+    disks.filter(|disk| disk.claim.is_some() || is_data(disk.path)).collect()
+}
+
+/// A mounted key of a Secret with certificates.
+pub struct CertificateFile {
+    pub path: String,
+    /// True for trusted CAs, false for the pod's own chain.
+    pub is_trust: bool,
+}
+
+/// Returns the certificates that the main container mounts, by `SECRET/KEY`. Each file has the name of its property.
+pub fn certificates(pod: &Value) -> BTreeMap<String, CertificateFile> {
+    let mut files = BTreeMap::new();
+    for (folder, volume) in mounts(pod) {
+        for secret in items(&volume["projected"], "sources").map(|source| &source["secret"]) {
+            for item in items(secret, "items") {
+                let path = text(item, "/path");
+                let is_trust = path.ends_with("truststore.location") || path.ends_with("truststore.certificates");
+                if is_trust || path.ends_with("certificate.chain") {
+                    let key = format!("{}/{}", text(secret, "/name"), text(item, "/key"));
+                    let file =
+                        files.entry(key).or_insert(CertificateFile { path: format!("{folder}/{path}"), is_trust });
+                    file.is_trust &= is_trust;
+                }
+            }
+        }
+    }
+    files
+}
+
+/// Returns the mount path of each volume of the main container.
+fn mounts(pod: &Value) -> impl Iterator<Item = (&str, &Value)> {
+    items(main(pod), "volumeMounts").filter_map(|mount| {
+        let volume = items(&pod["spec"], "volumes").find(|volume| volume["name"] == mount["name"])?;
+        Some((text(mount, "/mountPath"), volume))
+    })
+}

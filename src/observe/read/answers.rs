@@ -1,0 +1,96 @@
+//! Turns the output of survey.sh into facts.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use crate::observe::metrics::Metrics;
+use crate::observe::{Fact, Interior, Observation, certificate, pod};
+
+/// The exit code of `timeout`.
+const TIMED_OUT: &str = "124";
+
+/// Adds what a pod has answered to its tasks. Each task without an answer leaves an unknown fact.
+pub fn add(observation: &mut Observation, pod: &Value, tasks: &[String], output: &Fact<String>) {
+    let fields: Vec<&str> = output.known().map_or(Vec::new(), |output| output.split('\0').collect());
+    let answers: BTreeMap<(&str, &str), Result<&str, String>> =
+        fields.chunks_exact(4).map(|answer| ((answer[0], answer[1]), result(answer[2], answer[3]))).collect();
+    let missing = || output.reason().map_or(format!("{} has not answered", pod::name(pod)), str::to_owned);
+    let mut interior = Interior::default();
+    for task in tasks {
+        let mut words = task.split(' ');
+        let (function, name) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+        let answer = answers.get(&(function, name)).cloned().unwrap_or_else(|| Err(missing()));
+        match function {
+            "disk" => interior.disks.extend(answer.ok().and_then(disk).map(|bytes| (name.to_owned(), bytes))),
+            "certificate" => interior.certificates.extend(expiry(pod, name, answer).map(|end| (name.to_owned(), end))),
+            "hold" => observation
+                .evidence
+                .holds
+                .extend(answer.ok().map(|why| (pod::name(pod).to_owned(), why.replace('\n', "; ")))),
+            "voters" => observation.voters = answer.ok().and_then(|count| count.trim().parse().ok()),
+            "metadata" | "znodes" => observation.settings = fact(answer.map(settings)),
+            _ => drop(
+                observation.readings.insert(name.to_owned(), fact(answer.and_then(|reply| reading(function, reply)))),
+            ),
+        }
+    }
+    let interior =
+        if answers.is_empty() && !tasks.is_empty() { Fact::Unknown(missing()) } else { Fact::Known(interior) };
+    observation.interiors.insert(pod::name(pod).to_owned(), interior);
+}
+
+fn fact<T>(result: Result<T, String>) -> Fact<T> {
+    result.map_or_else(Fact::Unknown, Fact::Known)
+}
+
+fn result<'t>(exit_code: &str, output: &'t str) -> Result<&'t str, String> {
+    match exit_code {
+        "0" => Ok(output),
+        TIMED_OUT => Err("it has not answered in time".to_owned()),
+        _ if output.contains("Connection refused") => Err("its port for metrics is closed".to_owned()),
+        _ => Err(output
+            .lines()
+            .last()
+            .and_then(|line| line.rsplit(": ").next())
+            .unwrap_or("reading has failed")
+            .to_owned()),
+    }
+}
+
+fn reading(function: &str, reply: &str) -> Result<Metrics, String> {
+    let first_line = reply.lines().next().unwrap_or_default();
+    let is_success = first_line.split(' ').nth(1) == Some("200");
+    let metrics = match function {
+        "zookeeper" => Some(Metrics::of_zookeeper(reply)).filter(|_| !reply.is_empty()),
+        "jolokia" => Metrics::of_jolokia(reply),
+        "connect" if is_success => Metrics::of_connect(reply),
+        _ => is_success.then(|| Metrics::of_exporter(reply)),
+    };
+    metrics.ok_or_else(|| format!("its answer is not understood: `{}`", kube_verdict::source::excerpt(first_line)))
+}
+
+/// Reads the used and available bytes below the heading of `df`.
+fn disk(table: &str) -> Option<(u64, u64)> {
+    let mut numbers = table.lines().last()?.split_whitespace().map(|number| number.parse().ok());
+    Some((numbers.next()??, numbers.next()??))
+}
+
+/// A chain ends with its first certificate that expires, and trust ends with its last CA. `None` if the file is not PEM.
+fn expiry(pod: &Value, key: &str, answer: Result<&str, String>) -> Option<Fact<i64>> {
+    let ends = answer.and_then(|lines| certificate::expiries(lines).ok_or("it is no valid certificate".to_owned()));
+    let is_trust = pod::certificates(pod).get(key).is_some_and(|file| file.is_trust);
+    ends.map(|ends| if is_trust { ends.into_iter().max() } else { ends.into_iter().min() }).transpose().map(fact)
+}
+
+fn settings(lines: &str) -> BTreeMap<(String, String), String> {
+    let mut settings = BTreeMap::new();
+    for line in lines.lines() {
+        let mut words = line.splitn(3, ' ').map(str::to_owned);
+        if let (Some(broker), Some(property)) = (words.next(), words.next()) {
+            settings.insert((broker, property), words.next().unwrap_or_default());
+        }
+    }
+    settings.retain(|_, value| !value.is_empty());
+    settings
+}

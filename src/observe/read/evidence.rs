@@ -1,0 +1,86 @@
+//! Reads the events and logs that explain problems.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use super::{at_once, both, survey, why};
+use crate::cluster::{Kubectl, Logs, Query};
+use crate::manifest::json::text;
+use crate::observe::cause::{self, LogSource};
+use crate::observe::health::{clients, workloads};
+use crate::observe::rollout;
+use crate::observe::{Evidence, Fact, Observation, pod};
+
+/// A broker with many partitions logs thousands of lines between its fatal error and its end.
+const TAIL_LINES: usize = 5000;
+/// The pods of one workload usually fail for the same reason.
+const MOST_LOGS_OF_WORKLOAD: usize = 3;
+const MOST_LOGS: usize = 16;
+
+/// Adds events and logs, if something is wrong.
+pub fn add(kubectl: &dyn Kubectl, observation: &mut Observation) {
+    let unready = observation.servers().filter(|pod| !pod::is_ready(pod));
+    let open_jobs = workloads::open_jobs(observation);
+    let of_jobs = open_jobs.iter().filter_map(|job| cause::suspects(job, &observation.pods).into_iter().next());
+    let suspects: Vec<&Value> = unready.chain(of_jobs).collect();
+    let lacks_pods = |object: &Value| workloads::lacks_pods(object, &observation.pods);
+    let needs_events = !suspects.is_empty() || observation.workloads().chain(open_jobs).any(lacks_pods);
+
+    let of_failed_work = clients::pods_with_failures(observation).into_iter().filter(|pod| pod::is_ready(pod));
+    let of_failed_work =
+        of_failed_work.map(|pod| (pod, LogSource { container: text(pod::main(pod), "/name"), is_previous: false }));
+    let mut counts: BTreeMap<(&str, &str), usize> = BTreeMap::new();
+    let mut sources: Vec<_> = suspects.iter().filter_map(|pod| Some((*pod, cause::log_source(pod)?))).collect();
+    // Pods that crash explain more than those that wait for them.
+    sources.sort_by_key(|(pod, source)| pod::is_running(pod) && !source.is_previous);
+    sources.retain(|(pod, _)| {
+        let count = counts.entry(pod::creator(pod)).or_default();
+        *count += 1;
+        *count <= MOST_LOGS_OF_WORKLOAD
+    });
+    sources.extend(of_failed_work);
+    sources.truncate(MOST_LOGS);
+
+    let namespace = &observation.namespace;
+    let events = || needs_events.then(|| kubectl.list(&warnings(namespace)).and_then(|listing| listing.complete()));
+    let (logs, events) = both(|| logs(kubectl, namespace, &sources), events);
+    observation.evidence.logs = logs;
+    match events {
+        Some(Ok(events)) => observation.evidence.events = events,
+        Some(Err(error)) => drop(observation.unread.insert("event".to_owned(), why(&error))),
+        None => {}
+    }
+}
+
+/// Returns why a workload or Job does not get on. Empty if nothing is in its way. `events` are the warnings of its namespace.
+pub(crate) fn reason(kubectl: &dyn Kubectl, object: &Value, pods: &[Value], events: &[Value]) -> String {
+    let Some(pod) = cause::suspects(object, pods).into_iter().next() else {
+        let is_stuck = workloads::lacks_pods(object, pods) || rollout::has(object, "Failed");
+        return cause::of_controller(object, events).filter(|_| is_stuck).unwrap_or_default();
+    };
+    let namespace = text(object, "/metadata/namespace");
+    let source = Vec::from_iter(cause::log_source(pod).map(|source| (pod, source)));
+    let may_hold = pod::is_stopping(pod) && pod::is_kafka_node(pod) && pod::is_running(pod);
+    let hold = may_hold.then(|| survey::hold(kubectl, namespace, pod)).flatten();
+    let evidence = Evidence {
+        events: events.to_vec(),
+        logs: logs(kubectl, namespace, &source),
+        holds: hold.map(|hold| (pod::name(pod).to_owned(), hold)).into_iter().collect(),
+    };
+    format!("{}: {}", pod::name(pod), cause::of_pod(pod, &evidence).text)
+}
+
+/// Returns the query for the events that [`reason`] needs.
+pub(crate) fn warnings(namespace: &str) -> Query {
+    Query::new(Some(namespace), &["event"]).field("type", "Warning")
+}
+
+fn logs(kubectl: &dyn Kubectl, namespace: &str, sources: &[(&Value, LogSource)]) -> BTreeMap<String, Fact<String>> {
+    let read = |(pod, source): &(&Value, LogSource)| {
+        let (pod, container, is_previous) = (pod::name(pod), Some(source.container), source.is_previous);
+        let log = kubectl.logs(&Logs { namespace, pod, container, is_previous, tail: Some(TAIL_LINES) });
+        (pod.to_owned(), log.map_or_else(|error| Fact::Unknown(why(&error)), Fact::Known))
+    };
+    at_once(sources, read).into_iter().collect()
+}

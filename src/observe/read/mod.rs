@@ -1,0 +1,169 @@
+//! Reads observations through kubectl.
+//!
+//! A healthy platform takes two `get` calls at once, and then a few `exec` calls at once, whatever its number of pods: one pod
+//! asks the others (`survey`). Events, logs and further `exec` calls follow only for what is wrong, and their number is limited.
+
+mod answers;
+mod evidence;
+mod survey;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::thread;
+
+use kube_verdict::pod::items;
+use serde_json::Value;
+use time::OffsetDateTime;
+
+use super::rollout::pods_of;
+use super::{Fact, Observation, pod, record};
+use crate::cluster::{Error, ErrorKind, Kubectl, Listing, Query, Result};
+use crate::manifest::json::text;
+use crate::model::resolved::PLATFORM_LABEL;
+
+pub(crate) use evidence::{reason, warnings};
+
+pub const POD: &str = "pod";
+const CLAIM: &str = "persistentvolumeclaim";
+const KINDS: [&str; 5] = ["statefulset.apps", "deployment.apps", "job.batch", POD, CLAIM];
+const RECORD: &str = "configmap";
+const LOCK: &str = "lease.coordination.k8s.io";
+
+/// How the reason begins if the user lacks a right.
+pub const REFUSAL: &str = "you may not";
+
+/// The number of kubectl processes that one step runs at once.
+const MOST_AT_ONCE: usize = 8;
+
+/// Which platforms are read, and how closely.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Scope<'a> {
+    /// `None` means all namespaces.
+    pub namespace: Option<&'a str>,
+    /// `None` means all platforms.
+    pub platform: Option<&'a str>,
+    /// True to enter every pod that has a disk, which takes one call each.
+    pub reads_all_disks: bool,
+}
+
+/// Returns the observation of one platform, or `None` if it has neither a workload nor a pod.
+pub(crate) fn read(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Option<Observation>> {
+    Ok(read_all(kubectl, Scope { namespace: Some(namespace), platform: Some(platform), reads_all_disks: false })?.pop())
+}
+
+/// Returns an observation for each platform that has a workload or a pod.
+pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observation>> {
+    let list = |kinds: &[&str], label| kubectl.list(&Query::new(scope.namespace, kinds).label(label, scope.platform));
+    let (listing, of_apply) = both(|| list(&KINDS, PLATFORM_LABEL), || list(&[RECORD, LOCK], record::LABEL));
+    let Listing { objects, unread } = listing?;
+    let mut platforms: BTreeMap<(String, String), Observation> = BTreeMap::new();
+    for object in objects {
+        let key = (text(&object, "/metadata/namespace").to_owned(), pod::label(&object, PLATFORM_LABEL).to_owned());
+        platforms.entry(key).or_default().add(object);
+    }
+    platforms.retain(|_, found| found.workloads().next().is_some() || found.servers().next().is_some());
+    if let Some(refusal) = unread.values().next().filter(|_| platforms.is_empty()) {
+        return Err(refusal.clone());
+    }
+    let observe = |((namespace, platform), found): (&(String, String), &Observation)| {
+        let mut observation = Observation {
+            record: kept(&of_apply, RECORD, "ConfigMap", namespace, platform),
+            lock: kept(&of_apply, LOCK, "Lease", namespace, platform),
+            platform: platform.clone(),
+            namespace: namespace.clone(),
+            time: OffsetDateTime::now_utc().unix_timestamp(),
+            unread: unread.iter().map(|(kind, error)| (kind.clone(), why(error))).collect(),
+            ..found.clone()
+        };
+        add_unlabelled(kubectl, &mut observation);
+        for list in [&mut observation.objects, &mut observation.pods] {
+            list.sort_by_cached_key(pod::order);
+        }
+        survey::run(kubectl, &mut observation, scope.reads_all_disks);
+        evidence::add(kubectl, &mut observation);
+        observation
+    };
+    Ok(at_once(&Vec::from_iter(&platforms), |platform| observe(*platform)))
+}
+
+impl Observation {
+    fn add(&mut self, object: Value) {
+        match text(&object, "/kind") {
+            "Pod" => self.pods.push(object),
+            "PersistentVolumeClaim" => self.claims.push(object),
+            _ => self.objects.push(object),
+        }
+    }
+}
+
+/// Returns the record or the lock of one platform.
+fn kept(listing: &Result<Listing>, kind: &str, title: &str, namespace: &str, platform: &str) -> Fact<Option<Value>> {
+    let is_own = |object: &&Value| {
+        object["kind"] == title
+            && object["metadata"]["namespace"] == namespace
+            && pod::name(object) == record::name(platform)
+    };
+    match listing {
+        Ok(listing) => match listing.unread.get(kind) {
+            None => Fact::Known(listing.objects.iter().find(is_own).cloned()),
+            Some(error) => Fact::Unknown(why(error)),
+        },
+        Err(error) => Fact::Unknown(why(error)),
+    }
+}
+
+/// Adds the pods and PVCs that lack the platform's label. After a takeover they have only the labels of the old selector.
+fn add_unlabelled(kubectl: &dyn Kubectl, observation: &mut Observation) {
+    let lacks_label = |set: &&Value| {
+        let has_claims = items(&set["spec"], "volumeClaimTemplates").next().is_some();
+        let lacks_pods =
+            (pods_of(set, &observation.pods).len() as u64) < set["status"]["replicas"].as_u64().unwrap_or(0);
+        set["spec"]["selector"]["matchLabels"][PLATFORM_LABEL].is_null() && (has_claims || lacks_pods)
+    };
+    let query = |set: &Value| {
+        let labels = set["spec"]["selector"]["matchLabels"].as_object().into_iter().flatten();
+        let all = Query::new(Some(&observation.namespace), &[POD, CLAIM]);
+        labels.fold(all, |query, (key, value)| query.label(key, value.as_str()))
+    };
+    let queries: Vec<Query> = observation.workloads().filter(lacks_label).map(query).collect();
+    let key = |object: &Value| format!("{}/{}", object["kind"], pod::name(object));
+    let mut seen: BTreeSet<String> = observation.pods.iter().chain(&observation.claims).map(key).collect();
+    for listing in at_once(&queries, |query| kubectl.list(query)) {
+        match listing {
+            Ok(listing) => {
+                listing.objects.into_iter().filter(|new| seen.insert(key(new))).for_each(|new| observation.add(new))
+            }
+            Err(error) => drop(observation.unread.insert(POD.to_owned(), why(&error))),
+        }
+    }
+}
+
+/// Returns the reason for an unknown fact. Of a refusal, only the missing right is of interest.
+fn why(error: &Error) -> String {
+    let right = error.message.split_once("\" cannot ").and_then(|(_, rest)| rest.split(" in API group").next());
+    match right.filter(|_| error.kind == ErrorKind::Forbidden) {
+        Some(right) => format!("{REFUSAL} {}", right.replace("resource ", "").replace('"', "")),
+        None => error.message.clone(),
+    }
+}
+
+fn both<A: Send, B: Send>(first: impl FnOnce() -> A + Send, second: impl FnOnce() -> B + Send) -> (A, B) {
+    thread::scope(|scope| {
+        let second = scope.spawn(second);
+        (first(), joined(second))
+    })
+}
+
+/// Maps in threads. These wait for kubectl, so a pool with one thread for each core would be too small.
+fn at_once<T: Sync, R: Send>(inputs: &[T], call: impl Fn(&T) -> R + Sync) -> Vec<R> {
+    let run_chunk = |chunk: &[T]| {
+        thread::scope(|scope| {
+            let threads: Vec<_> = chunk.iter().map(|input| scope.spawn(|| call(input))).collect();
+            threads.into_iter().map(joined).collect::<Vec<R>>()
+        })
+    };
+    inputs.chunks(MOST_AT_ONCE).flat_map(run_chunk).collect()
+}
+
+fn joined<T>(thread: thread::ScopedJoinHandle<T>) -> T {
+    thread.join().unwrap_or_else(|cause| std::panic::resume_unwind(cause))
+}

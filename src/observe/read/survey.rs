@@ -1,0 +1,171 @@
+//! Decides which pods are entered, and what each of them asks.
+//!
+//! In the first round, one Kafka node asks all other nodes, and one worker asks its Connect cluster. cpgen's NetworkPolicies
+//! allow both. Pods with certificates that no entered pod has, and pods that stop, are entered too. In the second round, pods
+//! that have not answered ask themselves, and those whose disks may be nearly full measure them. A healthy platform needs none.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use kube_verdict::pod::items;
+use serde_json::Value;
+
+use super::{MOST_AT_ONCE, answers, at_once};
+use crate::cluster::{ErrorKind, Exec, Kubectl};
+use crate::manifest::json::text;
+use crate::observe::health::storage::may_be_full;
+use crate::observe::{Fact, Observation, pod};
+
+/// Longer than the script waits for a peer.
+const TIMEOUT: Duration = Duration::from_secs(20);
+
+/// So many brokers always measure their disks. The others are judged by the size of their partitions.
+const MEASURING_BROKERS: usize = 3;
+
+/// The tasks for survey.sh, by the pod that runs them.
+#[derive(Default)]
+struct Round<'v>(BTreeMap<&'v str, (&'v Value, Vec<String>)>);
+
+impl<'v> Round<'v> {
+    /// Returns the tasks of a pod, which begin with its own files.
+    fn enter(&mut self, pod: &'v Value) -> &mut Vec<String> {
+        let own_files = || {
+            let disks = pod::disks(pod).into_iter().map(|disk| format!("disk {} {}", disk.name, disk.path));
+            let files =
+                pod::certificates(pod).into_iter().map(|(key, file)| format!("certificate {key} {}", file.path));
+            (pod, disks.chain(files).chain(pod::is_stopping(pod).then(|| "hold -".to_owned())).collect())
+        };
+        &mut self.0.entry(pod::name(pod)).or_insert_with(own_files).1
+    }
+}
+
+/// Adds readings, interiors and settings to an observation.
+pub fn run(kubectl: &dyn Kubectl, observation: &mut Observation, reads_all_disks: bool) {
+    let mut running: Vec<Value> = observation.servers().filter(|pod| pod::is_running(pod)).cloned().collect();
+    // Brokers reach every other pod.
+    running.sort_by_key(|pod| (!pod::is_ready(pod), pod::component(pod) != "kafka"));
+    let is_allowed = carry_out(kubectl, observation, first_round(&running, reads_all_disks));
+    if is_allowed {
+        let round = second_round(observation, &running);
+        carry_out(kubectl, observation, round);
+    }
+}
+
+/// Returns why a stopping node waits.
+pub fn hold(kubectl: &dyn Kubectl, namespace: &str, pod: &Value) -> Option<String> {
+    let mut observation = Observation { namespace: namespace.to_owned(), ..Observation::default() };
+    carry_out(kubectl, &mut observation, Round(BTreeMap::from([(pod::name(pod), (pod, vec!["hold -".to_owned()]))])));
+    observation.evidence.holds.into_values().next()
+}
+
+fn first_round(running: &[Value], reads_all_disks: bool) -> Round<'_> {
+    let mut round = Round::default();
+    let mut askers: BTreeMap<Option<&str>, &Value> = BTreeMap::new();
+    for pod in running {
+        let Some(task) = question(pod, text(pod, "/status/podIP"), false) else { continue };
+        let cluster = (pod::component(pod) == "connect").then(|| pod::label(pod, "cpgen.dev/cluster"));
+        round.enter(askers.entry(cluster).or_insert(pod)).push(task);
+    }
+    if let Some(node) = running.iter().find(|pod| pod::is_kafka_node(pod)) {
+        round.enter(node).extend(settings(node, running));
+    }
+    let brokers = running.iter().filter(|pod| pod::component(pod) == "kafka").take(MEASURING_BROKERS);
+    let stopping = running.iter().filter(|pod| pod::is_stopping(pod)).take(MOST_AT_ONCE);
+    let with_disks = running.iter().filter(|pod| reads_all_disks && !pod::disks(pod).is_empty());
+    for pod in brokers.chain(stopping).chain(with_disks) {
+        round.enter(pod);
+    }
+    let mut seen: BTreeSet<String> = round.0.values().flat_map(|(pod, _)| pod::certificates(pod).into_keys()).collect();
+    for pod in running {
+        let count = seen.len();
+        seen.extend(pod::certificates(pod).into_keys());
+        if seen.len() > count {
+            round.enter(pod);
+        }
+    }
+    round
+}
+
+fn second_round<'v>(observation: &Observation, running: &'v [Value]) -> Round<'v> {
+    let mut round = Round::default();
+    let has_failed = |pod: &Value| observation.interiors.get(pod::name(pod)).is_some_and(|seen| seen.known().is_none());
+    let candidates = || running.iter().filter(|pod| !has_failed(pod));
+    let silent = candidates().filter(|pod| pod::is_ready(pod) && observation.reading(pod).is_none());
+    for (pod, task) in silent.filter_map(|pod| Some((pod, question(pod, "127.0.0.1", true)?))).take(MOST_AT_ONCE) {
+        round.enter(pod).push(task);
+    }
+    let is_unmeasured = |pod: &&Value| !observation.interiors.contains_key(pod::name(pod));
+    for pod in candidates().filter(is_unmeasured).filter(|pod| may_be_full(observation, pod)).take(MOST_AT_ONCE) {
+        round.enter(pod);
+    }
+    let other_node = candidates().filter(|pod| pod::is_kafka_node(pod)).last();
+    if let Some(node) = other_node.filter(|_| observation.settings.known().is_none()) {
+        round.enter(node).extend(settings(node, running));
+    }
+    round
+}
+
+/// Returns the task that asks a pod for its state. Jolokia and the REST API answer much faster than the exporter.
+fn question(pod: &Value, host: &str, prefers_exporter: bool) -> Option<String> {
+    let task = |function: &str, roles: &str, port: &str| {
+        let port = pod::port(pod, port)?;
+        Some(format!("{function} {} {roles}{host} {port}", pod::name(pod)))
+    };
+    let faster = match pod::component(pod) {
+        "zookeeper" => return task("zookeeper", "", "client"),
+        "kraft" => task("jolokia", "c ", "jolokia"),
+        "kafka" if pod::is_controller(pod) || pod::uses_zookeeper(pod) => task("jolokia", "bc ", "jolokia"),
+        "kafka" => task("jolokia", "b ", "jolokia"),
+        "connect" => task("connect", "", "rest").filter(|_| !is_secured(pod)),
+        "ksql" | "mirroring" => None,
+        _ => return None,
+    };
+    let exporter = task("exporter", "", "metrics");
+    if prefers_exporter { exporter.or(faster) } else { faster.or(exporter) }
+}
+
+/// True if the REST API of a worker needs TLS or a password.
+fn is_secured(pod: &Value) -> bool {
+    let has_users = items(&pod["spec"], "volumes").any(|volume| volume["name"] == "users");
+    has_users || pod::certificates(pod).values().any(|file| file.path.contains("listeners.https"))
+}
+
+/// Returns the tasks that read throttles, cordons and the size of the quorum.
+fn settings(node: &Value, running: &[Value]) -> Vec<String> {
+    if pod::uses_zookeeper(node) {
+        let brokers = running.iter().filter(|pod| pod::component(pod) == "kafka").filter_map(pod::node_id);
+        return vec![format!("znodes - <default> {}", brokers.map(|id| id.to_string()).collect::<Vec<_>>().join(" "))];
+    }
+    let mounts: Vec<&str> = pod::disks(node).iter().map(|disk| disk.path).collect();
+    vec![format!("metadata - {}", mounts.join(":")), "voters -".to_owned()]
+}
+
+/// Runs a round, and adds its answers. Returns false if the user may not enter pods.
+fn carry_out(kubectl: &dyn Kubectl, observation: &mut Observation, round: Round) -> bool {
+    let visits: Vec<(&Value, Vec<String>)> = round.0.into_values().collect();
+    let outputs = at_once(&visits, |(pod, tasks)| {
+        kubectl.exec(&Exec {
+            namespace: &observation.namespace,
+            pod: pod::name(pod),
+            container: pod::main(pod)["name"].as_str(),
+            script: &script(tasks),
+            arguments: &tasks.iter().map(String::as_str).collect::<Vec<_>>(),
+            timeout: TIMEOUT,
+        })
+    });
+    let is_allowed =
+        !outputs.iter().any(|output| output.as_ref().is_err_and(|error| error.kind == ErrorKind::Forbidden));
+    for ((pod, tasks), output) in visits.iter().zip(outputs) {
+        let output = output.map_or_else(|error| Fact::Unknown(super::why(&error)), Fact::Known);
+        answers::add(observation, pod, tasks, &output);
+    }
+    is_allowed
+}
+
+/// Returns the script without comments and indentation, because kubectl sends it in a URL.
+fn script(tasks: &[String]) -> String {
+    let reads_settings = tasks.iter().any(|task| task.starts_with("metadata") || task.starts_with("znodes"));
+    let settings = if reads_settings { include_str!("settings.sh") } else { "" };
+    let lines = settings.lines().chain(include_str!("survey.sh").lines()).map(str::trim);
+    lines.filter(|line| !line.is_empty() && !line.starts_with('#')).collect::<Vec<_>>().join("\n")
+}

@@ -1,0 +1,65 @@
+# What `cpgen status` runs in a pod. It needs bash and coreutils, starts no JVM and writes no file.
+# Each argument is a task: `FUNCTION NAME ARGUMENT`. All run at once. Each prints FUNCTION, NAME, its exit code and its output,
+# and ends each of these with a NUL, which no output can contain.
+export LC_ALL=C
+
+# talk HOST PORT REQUEST...: prints the replies, each from a connection of its own.
+talk() {
+  # shellcheck disable=SC2016 # for the inner bash
+  timeout 5 bash -c '
+    for request in "${@:3}"; do
+      exec {fd}<>"/dev/tcp/$1/$2" || exit
+      printf %b "$request" >&$fd
+      fds+=("$fd")
+    done
+    for fd in "${fds[@]}"; do
+      IFS= read -rN 999999999 -u "$fd" reply
+      printf "%s\n" "$reply"
+    done' - "$@"
+}
+
+# get 'HOST PORT' PATH...
+get() {
+  local requests=("${@:2}")
+  requests=("${requests[@]/#/GET }")
+  talk "${1% *}" "${1#* }" "${requests[@]/%/ HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n}"
+}
+
+# jolokia 'ROLES HOST PORT': asks only for what `security.restrictJolokia` allows.
+jolokia() {
+  local beans=('log:type=Log,name=Size' 'log:type=LogManager,name=OfflineLogDirectoryCount')
+  [[ ${1%% *} != *b* ]] || beans+=('server:type=ReplicaManager' 'server:type=KafkaServer,name=BrokerState')
+  [[ ${1%% *} != *c* ]] ||
+    beans+=('controller:type=KafkaController' 'log:type=Log,name=LogEndOffset,topic=__cluster_metadata')
+  beans=("${beans[@]/#//jolokia/read/kafka.}")
+  get "${1#* }" "${beans[@]/%/,*/Value?ignoreErrors=true}"
+}
+
+exporter() { get "$1" /metrics; }
+connect() { get "$1" '/connectors?expand=status'; }
+zookeeper() { talk "${1% *}" "${1#* }" 'srvr\n'; }
+disk() { timeout 5 df -B1 --output=used,avail -- "$1"; }
+hold() { cat /tmp/hold; }
+voters() { wc -l </etc/cpgen/live/controllers || wc -l </etc/cpgen/live/members; } 2>/dev/null
+
+# certificate FILE: prints each certificate as one line. A private key in the same file stays in the pod.
+certificate() {
+  local line is_inside=
+  while read -r line || [ -n "$line" ]; do
+    case $line in
+      '-----BEGIN CERTIFICATE-----'*) is_inside=1 ;;
+      -----*) is_inside= && echo ;;
+      *) [ -z "$is_inside" ] || printf %s "${line%$'\r'}" ;;
+    esac
+  done <"$1"
+}
+
+for task; do
+  read -r function name argument <<<"$task"
+  exec {fd}< <(
+    output=$("$function" "$argument" 2>&1)
+    printf '%s\0' "$function" "$name" $? "$output"
+  )
+  results+=("/dev/fd/$fd")
+done
+cat "${results[@]}" </dev/null

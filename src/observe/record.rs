@@ -1,0 +1,28 @@
+//! The names and plain fields of what `cpgen apply` keeps in a cluster: its record in a ConfigMap, and its lock in a Lease.
+
+use serde_json::Value;
+
+use crate::manifest::json::text;
+
+/// The label of the record and the Lease. With the platform's own label, they would count as objects that are no longer rendered.
+pub const LABEL: &str = "cpgen.dev/apply";
+
+/// Returns the name of both objects.
+pub fn name(platform: &str) -> String {
+    format!("{platform}-apply")
+}
+
+/// Returns the stage of a plan that has been begun and has not ended.
+pub fn stage(record: &Value) -> Option<&str> {
+    Some(text(record, "/data/stage")).filter(|stage| !stage.is_empty())
+}
+
+/// Returns the command that continues that plan. Older releases have not recorded one.
+pub fn resume(record: &Value) -> Option<&str> {
+    Some(text(record, "/data/resume")).filter(|command| !command.is_empty())
+}
+
+/// Returns who has the lock.
+pub fn holder(lease: &Value) -> &str {
+    text(lease, "/spec/holderIdentity")
+}
