@@ -11,6 +11,8 @@
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>1980-02-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- Where a jar finds the shared one: in a pod, and in templates/. -->
+    <shared>shared.jar ../shared/cpgen.jar</shared>
     <!-- Files that are older than the linter. -->
     <unlinted>.*/(Disks|Client|Placement|Refusal|Trouble|Server|Groups|History|Latencies|Metric|monitor/Monitor|Probe|ProbeTopic)[.]java</unlinted>
   </properties>
@@ -125,15 +127,20 @@
             <configuration>
               <classifier>provisioning</classifier>
               <includes>
-                <include>dev/cpgen/common/**</include>
                 <include>dev/cpgen/Provision*</include>
                 <include>dev/cpgen/mirror/Guard*</include>
                 <include>dev/cpgen/mirror/Names*</include>
                 <include>dev/cpgen/mirror/Records*</include>
-                <include>dev/cpgen/placement/**</include>
                 <include>dev/cpgen/provision/**</include>
               </includes>
-              <excludes><exclude>dev/cpgen/common/Placement*</exclude></excludes>
+              <excludes>
+                <exclude>dev/cpgen/provision/Shutdown*</exclude>
+                <exclude>dev/cpgen/provision/journal/**</exclude>
+                <exclude>dev/cpgen/provision/state/**</exclude>
+              </excludes>
+              <archive>
+                <manifestEntries><Class-Path>${shared}</Class-Path></manifestEntries>
+              </archive>
             </configuration>
           </execution>
           <execution>
@@ -199,17 +206,32 @@
             <configuration>
               <classifier>operations</classifier>
               <includes>
-                <include>dev/cpgen/common/**</include>
                 <include>dev/cpgen/Disks*</include>
                 <include>dev/cpgen/Main*</include>
                 <include>dev/cpgen/Operate*</include>
                 <include>dev/cpgen/balance/**</include>
                 <include>dev/cpgen/operations/**</include>
+              </includes>
+              <archive>
+                <manifestEntries><Class-Path>${shared}</Class-Path></manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- What provisioning and operations have in common. With it, their jars would not fit into a ConfigMap. -->
+            <id>shared</id>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>shared</classifier>
+              <includes>
+                <include>dev/cpgen/common/**</include>
                 <include>dev/cpgen/placement/**</include>
                 <include>dev/cpgen/provision/Shutdown*</include>
                 <include>dev/cpgen/provision/journal/**</include>
                 <include>dev/cpgen/provision/state/**</include>
+                <include>dev/cpgen/reassignment/**</include>
               </includes>
+              <excludes><exclude>dev/cpgen/common/Placement*</exclude></excludes>
             </configuration>
           </execution>
         </executions>

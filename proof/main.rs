@@ -26,6 +26,7 @@ mod differential;
 mod expressions;
 mod go;
 mod kubeconform;
+mod links;
 mod loopback;
 mod mirror;
 mod monitoring;
@@ -134,6 +135,7 @@ fn trials() -> Vec<Trial> {
         oracle::trials(),
         changes::trials(),
         provisioning::trials(),
+        links::trials(),
         properties::trials(),
         mirror::trials(),
         avro::trials(),

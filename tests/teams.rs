@@ -43,9 +43,9 @@ fn each_team_has_a_job_for_its_names() {
     assert_eq!(team["connect"]["main"]["url"], "http://orders-connect:8083");
     let job = Instance::of(&objects, "provisioning", Some("shop"));
     assert_eq!(job.workload()["metadata"]["labels"]["cpgen.dev/team"], "shop");
-    assert_eq!(job.volume("program")["configMap"]["name"], "orders-provisioning-program");
+    assert_eq!(job.volume("program")["projected"]["sources"][0]["configMap"]["name"], "orders-provisioning-program");
     let programs = objects.of_kind("ConfigMap").filter(|map| !map["binaryData"].is_null()).count();
-    assert_eq!(programs, 1, "all Jobs have the same program");
+    assert_eq!(programs, 2, "all Jobs have the same two jars");
     // The workers read the Secrets of all connectors.
     assert!(Instance::of(&objects, "connect", None).volume("connectors").to_string().contains("database"));
 }

@@ -5,6 +5,7 @@ mod debezium;
 mod histories;
 mod lifecycle;
 mod measured;
+mod moves;
 mod oauth;
 mod platform;
 mod pod;
@@ -24,6 +25,7 @@ use crate::support::binary::{Folder, finish, project};
 use debezium::debezium_streams_rows_of_postgresql;
 use histories::random_histories_end_in_the_last_values;
 use lifecycle::the_second_day_does_no_harm;
+use moves::a_failed_disk_is_drained_or_refused;
 use oauth::printed_clients_log_in_and_bad_tokens_do_not;
 use platform::{Platform, check};
 use pod::Manifests;
@@ -33,8 +35,12 @@ trials![
     the_second_day_does_no_harm,
     random_histories_end_in_the_last_values,
     kafka_4_3_becomes_what_the_state_says,
-    consumer_groups_of_kafka_4_3_are_measured;
+    consumer_groups_of_kafka_4_3_are_measured,
+    moves_of_a_drain_stall_no_write,
+    moves_for_more_replicas_stall_no_write,
+    a_failed_disk_is_drained_or_refused;
     long:
+    moves_in_kafka_3_9_stall_no_write,
     kafka_3_9_becomes_what_the_state_says,
     consumer_groups_of_kafka_3_9_are_measured,
     thousands_of_topics_take_few_requests,
@@ -47,7 +53,7 @@ fn the_jars_are_those_of_their_checked_source() {
     let mut maven = Command::new("mvn");
     let output = maven.args(["--batch-mode", "verify"]).current_dir(project("java")).output().expect("mvn runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
-    for name in ["provisioning", "monitoring", "operations", "plugins"] {
+    for name in crate::links::programs() {
         let jars = [format!("java/target/cpgen-{name}.jar"), format!("templates/{name}/cpgen.jar")];
         let [made, committed] = jars.map(|jar| classes(&project(&jar)));
         assert!(made == committed, "the jar of {name} differs: run java/build with JDK 17");
@@ -79,6 +85,19 @@ fn consumer_groups_of_kafka_3_9_are_measured() {
 
 fn consumer_groups_of_kafka_4_3_are_measured() {
     measured::works(Line::V8);
+}
+
+fn moves_of_a_drain_stall_no_write() {
+    moves::a_drain_stalls_no_write(Line::V8);
+}
+
+fn moves_for_more_replicas_stall_no_write() {
+    moves::more_replicas_stall_no_write(Line::V8);
+}
+
+fn moves_in_kafka_3_9_stall_no_write() {
+    moves::a_drain_stalls_no_write(Line::V7);
+    moves::more_replicas_stall_no_write(Line::V7);
 }
 
 /// The states here have format 1, and so no record.

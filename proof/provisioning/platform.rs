@@ -28,15 +28,22 @@ pub struct Platform {
     /// In memory: replicas only move to disks with room, and the machine's may be full.
     disks: Folder,
     brokers: u32,
+    log_dirs: u32,
+    properties: &'static str,
     processes: Vec<Child>,
 }
 
 impl Platform {
     /// Begins to start the brokers, and does not wait for them.
     pub fn start(line: Line, brokers: u32) -> Platform {
+        Platform::start_with(line, brokers, 1, "")
+    }
+
+    /// The same with this many log directories for each broker, and more properties.
+    pub fn start_with(line: Line, brokers: u32, log_dirs: u32, properties: &'static str) -> Platform {
         let address = own_address();
         let disks = Folder(format!("/dev/shm/cpgen-{}-{address}", std::process::id()).into());
-        let mut platform = Platform { line, address, folder: Folder::new(), disks, brokers, processes: Vec::new() };
+        let mut platform = Platform { line, address, folder: Folder::new(), disks, brokers, log_dirs, properties, processes: Vec::new() };
         platform.start_brokers();
         let address = &platform.address;
         let client =
@@ -55,7 +62,7 @@ impl Platform {
         let mut nodes = self.source("Nodes.java");
         for id in 1..=self.brokers {
             let name = format!("{id}.properties");
-            self.folder.write(&name, self.node(id));
+            self.folder.write(&name, self.node(id) + self.properties);
             nodes.arg(self.path(&name));
         }
         self.add(&mut nodes);
@@ -68,7 +75,13 @@ impl Platform {
         nodes.kill().and_then(|()| nodes.wait()).expect("the brokers end");
     }
 
-    /// Returns the log directory of a broker.
+    /// Returns all log directories of a broker.
+    pub fn log_dirs(&self, id: u32) -> Vec<String> {
+        let others = (1..self.log_dirs).map(|number| format!("{}-{number}", self.disk(id)));
+        std::iter::once(self.disk(id)).chain(others).collect()
+    }
+
+    /// Returns the first log directory of a broker.
     pub fn disk(&self, id: u32) -> String {
         format!("{}/{id}", self.disks.0.display())
     }
@@ -77,7 +90,7 @@ impl Platform {
     /// of them is for clients outside: nobody here can connect to the address that it advertises. The first node is the
     /// controller, too.
     fn node(&self, id: u32) -> String {
-        let (address, disk) = (&self.address, self.disk(id));
+        let (address, disk) = (&self.address, self.log_dirs(id).join(","));
         let is_controller = id == 1;
         let roles = if is_controller { "broker,controller" } else { "broker" };
         let controller = if is_controller { format!(",CONTROLLER://{address}:7001") } else { String::new() };
@@ -174,7 +187,7 @@ status.storage.partitions=1
         self.processes.push(quiet.spawn().expect("java starts"));
     }
 
-    fn wait_for(&self, port: u16) {
+    pub fn wait_for(&self, port: u16) {
         until(&format!("{}:{port}", self.address), || TcpStream::connect((self.address.as_str(), port)).is_ok());
     }
 
@@ -185,7 +198,7 @@ status.storage.partitions=1
         java
     }
 
-    fn source(&self, name: &str) -> Command {
+    pub fn source(&self, name: &str) -> Command {
         let mut java = self.java("");
         java.arg(project("proof/provisioning").join(name));
         java
@@ -289,7 +302,7 @@ status.storage.partitions=1
     }
 
     /// Returns one of the programs, from the jar of its component.
-    fn own(&self, component: &str, class: &str) -> Command {
+    pub fn own(&self, component: &str, class: &str) -> Command {
         let mut java = self.java(&format!("{}:", project(&format!("templates/{component}/cpgen.jar")).display()));
         java.args(["-Dlog4j2.level=OFF", class]);
         java

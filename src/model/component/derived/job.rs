@@ -126,25 +126,40 @@ pub fn check_program(context: &Context, workload: &Workload, first: (u32, u32), 
     }
 }
 
+/// The folders of `templates/` whose jars need the shared one. Together they would not fit into one ConfigMap.
+const SPLIT_PROGRAMS: [&str; 2] = ["operations", "provisioning"];
+
 /// Mounts the ConfigMap `name` with the jar of the instance's component. Its owner also renders it.
 pub fn add_program(instance: &mut Instance, name: String, is_owner: bool) {
-    let jar = is_owner.then(|| format!("{}/cpgen.jar", instance.component));
-    mount_program(instance, name, jar);
+    mount_program(instance, name, instance.component, is_owner);
 }
 
-/// Gives a Job its own ConfigMap with the jar of `dev.cpgen.Operate`.
+/// Gives a Job its own ConfigMaps with the jars of `dev.cpgen.Operate`.
 pub fn add_operations(instance: &mut Instance) {
-    mount_program(instance, format!("{}-program", instance.name), Some("operations/cpgen.jar".to_owned()));
+    mount_program(instance, format!("{}-program", instance.name), "operations", true);
 }
 
-pub(super) fn mount_program(instance: &mut Instance, name: String, jar: Option<String>) {
-    instance.storage.mount("program", "/etc/cpgen/program", false, json!({ "configMap": { "name": name } }));
-    if let Some(jar) = jar {
-        let mut files = Files::default();
-        files.file("cpgen.jar", &jar);
-        let object = instance.config_map("configmap-program.yaml", "program", files);
-        instance.objects.push(TemplateObject { name, ..object });
+/// Mounts the jar in a folder of `templates/`, and beside it the shared jar if its `Class-Path` names that.
+pub(super) fn mount_program(instance: &mut Instance, name: String, folder: &str, is_owner: bool) {
+    let source = |name: &str| json!({ "configMap": { "name": name } });
+    let shared = SPLIT_PROGRAMS.contains(&folder).then(|| format!("{}-shared", name.trim_end_matches("-program")));
+    let volume = match &shared {
+        Some(shared) => json!({ "projected": { "sources": [source(&name), source(shared)] } }),
+        None => source(&name),
+    };
+    instance.storage.mount("program", "/etc/cpgen/program", false, volume);
+    if !is_owner {
+        return;
     }
+    let jar = |key: &str, folder: &str| {
+        let mut files = Files::default();
+        files.file(key, &format!("{folder}/cpgen.jar"));
+        instance.config_map("configmap-program.yaml", "program", files)
+    };
+    let own = TemplateObject { name, ..jar("cpgen.jar", folder) };
+    let file = "configmap-shared.yaml".to_owned();
+    let shared = shared.map(|name| TemplateObject { name, file, ..jar("shared.jar", "shared") });
+    instance.objects.extend(std::iter::once(own).chain(shared));
 }
 
 /// The file that tells `dev.cpgen.Operate` what to do.

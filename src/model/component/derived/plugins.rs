@@ -41,7 +41,7 @@ impl Plugins<'_> {
         };
         let mut env = is_users(&instance.env, &|name| workload.env.contains_key(name));
         let mut mounts = is_users(&instance.storage.mounts, &|name| workload.volumes.contains_key(name));
-        mount_program(instance, format!("{}-program", instance.name), Some("plugins/cpgen.jar".to_owned()));
+        mount_program(instance, format!("{}-program", instance.name), "plugins", true);
         // Only the installer needs its program.
         mounts.extend(instance.storage.mounts.pop());
         instance.storage.mount("installed", PLUGINS, false, json!({ "emptyDir": {} }));

@@ -69,7 +69,7 @@ pub fn jobs(context: &Context, controllers: &Controllers, pool: &Pool, findings:
             if pool.component == COMPONENT.name { own.format_guard.port } else { context.values.kafka.roll_gate.port };
         operation["jolokiaPort"] = json!(own.format_guard.enabled.then_some(port.0));
         files.text(OPERATION, format!("{operation}\n"));
-        // This file and the variables are for a `quorum.sh` among the user's templates.
+        // The program reads `CPGEN_PLATFORM_RELEASE`. The rest is for a `quorum.sh` among the user's templates.
         files.addresses("controllers", &controllers.hosts);
         let release = context.version(&context.values.kafka.version);
         let (major, minor) = release.minor();

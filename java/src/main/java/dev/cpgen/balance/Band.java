@@ -60,6 +60,10 @@ final class Band {
         return band;
     }
 
+    double share(int broker) {
+        return shares[broker];
+    }
+
     double over(int broker, double load) {
         return Math.max(0, load - high[broker]);
     }

@@ -104,6 +104,7 @@ final class Evacuation {
         for (int at = 0; at < layout.size(); at++) {
             for (int slot = 0; slot < layout.replicas(at); slot++) {
                 if (!layout.leaves(at, slot)) continue;
+                checkNoFailedDisk(at, layout.host(at, slot));
                 bytes += layout.bytes(at);
                 largest = at;
             }
@@ -118,5 +119,14 @@ final class Evacuation {
                 + ". Up to 80 % of their disks, the brokers that stay and are not cordoned could take another "
                 + Amounts.bytes(room) + ", but a replica needs a broker and a rack of its own."
                 + " Grow the disks, keep more brokers, or lower the retention");
+    }
+
+    private void checkNoFailedDisk(int at, Host host) {
+        int failed = host.broker.failedDisk();
+        if (failed < 0 || host.isLeaving) return;
+        throw new Refusal("Disk " + host.broker.disks.get(failed).path + " of broker " + host.broker.id
+                + " has failed, so Kafka copies nothing to the broker's other disks, and no other broker can take "
+                + layout.partition(at) + ". Add a broker in its rack first. Or repair or replace the disk and restart"
+                + " the broker, which then copies the replicas back");
     }
 }

@@ -13,11 +13,14 @@ public final class Plan {
     public final Snapshot before;
     public final List<List<Move>> waves;
     public final Snapshot after;
+    /** What stays unbalanced, and why. */
+    final List<String> imbalances;
 
-    Plan(Snapshot before, List<List<Move>> waves, Snapshot after) {
+    Plan(Snapshot before, List<List<Move>> waves, Snapshot after, List<String> imbalances) {
         this.before = before;
         this.waves = waves;
         this.after = after;
+        this.imbalances = imbalances;
     }
 
     public List<Move> moves() {

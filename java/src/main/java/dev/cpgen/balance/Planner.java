@@ -4,6 +4,7 @@ import dev.cpgen.common.Refusal;
 import dev.cpgen.placement.Goal;
 import dev.cpgen.placement.Layout;
 import dev.cpgen.placement.Move;
+import dev.cpgen.placement.Resize;
 import dev.cpgen.placement.Snapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,19 +23,33 @@ public final class Planner {
     public static Plan plan(Snapshot before, Goal goal) {
         boolean drains = !goal.leaving.isEmpty() || !goal.leavingDisks.isEmpty();
         List<String> full = Chart.fullBrokers(before);
-        if (!drains && !full.isEmpty() && full.size() == before.brokers.size())
+        if (goal.balance && !drains && !full.isEmpty() && full.size() == before.brokers.size())
             throw new Refusal("No broker has room: " + String.join(", ", full)
                     + ", and no disk is filled beyond 80 %. Grow the disks, add brokers, or lower the retention");
         List<List<Move>> waves = new ArrayList<>();
         Snapshot now = before;
         while (waves.size() < MOST_WAVES) {
-            List<Move> moves = wave(now, goal);
+            List<Move> moves = waves.isEmpty() ? resize(now, goal) : List.of();
+            if (moves.isEmpty()) moves = wave(now, goal);
+            // Last, because the moves between brokers may relieve a disk too.
+            if (moves.isEmpty() && goal.balance && goal.relievesDisks) moves = Relief.moves(now, goal);
             if (moves.isEmpty()) break;
             waves.add(moves);
             now = after(now, moves);
         }
-        if (drains) new Evacuation(new Loads(new Layout(now, goal), goal)).checkEmpty();
-        return new Plan(before, waves, now);
+        Loads result = new Loads(new Layout(now, goal), goal);
+        if (drains) new Evacuation(result).checkEmpty();
+        return new Plan(before, waves, now, goal.balance ? Imbalance.explain(result) : List.of());
+    }
+
+    private static List<Move> resize(Snapshot snapshot, Goal goal) {
+        if (goal.replicas.isEmpty()) return List.of();
+        Resize resize = new Resize(snapshot, goal);
+        if (resize.unplaced.isEmpty()) return resize.moves;
+        String topic = resize.unplaced.iterator().next();
+        throw new Refusal("Topic " + topic + " needs " + goal.replicas.get(topic)
+                + " brokers that are not cordoned, have no failed disk, and stay below 80 % of their disks."
+                + " Add brokers, or grow the disks");
     }
 
     /** Returns moves that fit on the disks all at once. */
@@ -88,6 +103,7 @@ public final class Planner {
             same.totalBytes = disk.totalBytes;
             same.usedBytes = disk.usedBytes;
             same.closed = disk.closed;
+            same.failed = disk.failed;
             copy.disks.add(same);
         }
         return copy;

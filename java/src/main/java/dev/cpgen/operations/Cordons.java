@@ -2,9 +2,11 @@ package dev.cpgen.operations;
 
 import dev.cpgen.placement.Goal;
 import dev.cpgen.provision.journal.Journal;
+import dev.cpgen.reassignment.Configs;
+import dev.cpgen.reassignment.Marks;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -18,13 +20,13 @@ final class Cordons {
     private static final String PROPERTY = "cordoned.log.dirs";
 
     private final Admin admin;
-    private final Settings brokers;
+    private final Configs brokers;
     /** `*` or paths, by broker. */
     private final Marks marks;
 
     Cordons(Admin admin, Journal journal) {
         this.admin = admin;
-        brokers = new Settings(admin, ConfigResource.Type.BROKER);
+        brokers = new Configs(admin, ConfigResource.Type.BROKER);
         marks = new Marks(journal, "cordons");
     }
 
@@ -43,7 +45,7 @@ final class Cordons {
             throws ExecutionException, InterruptedException {
         Config config = brokers.read(Set.of(broker)).get(broker);
         if (config.get(PROPERTY) == null) return;
-        Set<String> now = Settings.list(config, PROPERTY);
+        Set<String> now = Configs.list(config, PROPERTY);
         Set<String> next = new TreeSet<>(now);
         next.removeAll(ours);
         if (next.contains("*")) return;
@@ -55,7 +57,7 @@ final class Cordons {
         if (next.equals(now) && !added.isEmpty()) return;
         if (!added.isEmpty()) marks.add(Map.of(broker, added));
         try {
-            brokers.write(Map.of(broker, Map.of(PROPERTY, String.join(",", next))));
+            brokers.write(Map.of(broker, Collections.singletonMap(PROPERTY, Configs.joined(next))));
             System.out.println("Broker " + broker + (added.isEmpty() ? " is uncordoned." : " is cordoned: " + added));
         } catch (ExecutionException error) {
             Throwable cause = error.getCause();
@@ -76,8 +78,9 @@ final class Cordons {
 
     /** Lifts the cordon of a stopped broker, which only controllers can do. Its id would come back cordoned. */
     void lift(int id, Admin controllers) throws ExecutionException, InterruptedException {
-        Map<String, Map<String, String>> change = new TreeMap<>(Map.of(Integer.toString(id), Map.of(PROPERTY, "")));
-        new Settings(controllers, ConfigResource.Type.BROKER).write(change);
+        Map<String, Map<String, String>> change =
+                Map.of(Integer.toString(id), Collections.singletonMap(PROPERTY, null));
+        new Configs(controllers, ConfigResource.Type.BROKER).write(change);
         marks.remove(change.keySet());
     }
 }

@@ -11,7 +11,6 @@ import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
-import org.apache.kafka.common.utils.AppInfoParser;
 import org.apache.kafka.server.common.Feature;
 import org.apache.kafka.server.common.MetadataVersion;
 
@@ -21,6 +20,9 @@ final class Features {
     static final String METADATA = "metadata.version";
     /** The metadata version of cp-server, which has its own levels. */
     static final String ENTERPRISE = "confluent.metadata.version";
+
+    /** The variable with the release of the image, such as `8.3`. */
+    private static final String RELEASE = "CPGEN_PLATFORM_RELEASE";
 
     private final Admin admin;
     private final Operation operation;
@@ -59,8 +61,10 @@ final class Features {
     private List<String> olderController() throws IOException {
         if (operation.jolokiaPort == null)
             throw new Refusal("The Job cannot see the version of the controllers. Turn kraft.formatGuard on");
-        String own = release(AppInfoParser.getVersion());
         for (Map.Entry<Integer, String> controller : operation.controllers.entrySet()) {
+            String own = System.getenv(RELEASE);
+            if (own == null)
+                throw new Refusal("The Job lacks the variable " + RELEASE + ". Render it with cpgen again");
             String host =
                     controller.getValue().substring(0, controller.getValue().lastIndexOf(':'));
             String bean = "kafka.server:type=app-info,id=" + controller.getKey();

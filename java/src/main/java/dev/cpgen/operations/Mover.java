@@ -11,6 +11,11 @@ import dev.cpgen.placement.Snapshot;
 import dev.cpgen.placement.Survey;
 import dev.cpgen.provision.Shutdown;
 import dev.cpgen.provision.journal.Journal;
+import dev.cpgen.reassignment.Configs;
+import dev.cpgen.reassignment.Copies;
+import dev.cpgen.reassignment.Marks;
+import dev.cpgen.reassignment.Rates;
+import dev.cpgen.reassignment.ThrottledReplicas;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,31 +44,34 @@ final class Mover implements Check {
     private final Goal goal;
     private final LongSupplier throttle;
     private final Transfers transfers;
-    private final Throttles throttles;
+    private final Rates rates;
+    private final ThrottledReplicas throttledReplicas;
     private final Cordons cordons;
     private final Set<Integer> staying = new TreeSet<>();
+    private final boolean resizesOnly;
     private boolean isCordoned;
     private boolean hasDrawn;
     private int plans;
-    private long rate;
 
     Mover(Admin admin, Journal journal, Operation operation, LongSupplier throttle) {
         this.admin = admin;
         this.operation = operation;
         this.throttle = throttle;
         goal = operation.goal;
+        resizesOnly = goal.onlyResizes();
         transfers = new Transfers(admin, journal);
-        throttles = new Throttles(admin, journal);
+        rates = new Rates(admin, new Marks(journal, "rates"), /* movesBetweenDisks= */ true);
+        throttledReplicas = new ThrottledReplicas(admin, new Marks(journal, "lists"));
         cordons = new Cordons(admin, journal);
     }
 
     /** Refuses to work against Confluent's Self-Balancing. */
     static void checkAlone(Admin admin) throws ExecutionException, InterruptedException {
         String broker = Integer.toString(Health.serving(admin).iterator().next());
-        Config config = new Settings(admin, ConfigResource.Type.BROKER)
+        Config config = new Configs(admin, ConfigResource.Type.BROKER)
                 .read(Set.of(broker))
                 .get(broker);
-        if (Settings.list(config, "confluent.balancer.enable").contains("true"))
+        if (Configs.list(config, "confluent.balancer.enable").contains("true"))
             throw new Refusal(
                     "Self-Balancing moves the partitions of this cluster. Leave it to that, or set `confluent.balancer.enable: false` in kafka.config");
     }
@@ -73,12 +81,13 @@ final class Mover implements Check {
         while (true) {
             List<String> absent = Health.absent(admin, operation.brokers);
             if (!absent.isEmpty()) return absent;
-            checkAlone(admin);
+            // Self-Balancing changes no replication factor.
+            if (!resizesOnly) checkAlone(admin);
             Transfers.Traffic traffic = transfers.traffic(List.of());
             if (!traffic.moving.isEmpty()) {
                 if (Collections.disjoint(traffic.moving, transfers.ours()))
                     return List.of("somebody else moves " + traffic.moving.size() + " partitions");
-                followThrottle();
+                followThrottle(traffic.copies, false);
                 return List.of(traffic.moving.size() + " partitions of an earlier batch still move");
             }
             endBatch();
@@ -87,9 +96,11 @@ final class Mover implements Check {
             List<String> obstacles = obstacles(snapshot, topics);
             if (!obstacles.isEmpty()) return obstacles;
             goal.balance &= plans < BALANCING_PLANS;
+            // Kafka deletes the old copy of a moved replica later, so a relieved disk still looks full.
+            goal.relievesDisks &= plans == 0;
             // What cannot work is refused here, before anything changes.
             Plan plan = Planner.plan(snapshot, goal);
-            if (!isCordoned) {
+            if (!isCordoned && !resizesOnly) {
                 cordons.follow(goal);
                 isCordoned = true;
                 // Partitions may have been created before the cordon, and a broker may have lost an old one.
@@ -112,9 +123,13 @@ final class Mover implements Check {
             staying.add(broker.id);
             if (broker.down) reasons.add("broker " + broker.id + " has replicas, and is down");
         }
-        for (String partition : Transfers.offline(topics))
+        Set<String> offline = Transfers.offline(topics);
+        for (String partition : offline)
             reasons.add(partition + " has no leader. Start its broker; if the plan has stopped it, roll back");
         for (Snapshot.Partition partition : snapshot.partitions) {
+            if (offline.contains(partition.toString()) && snapshot.hasOnlyFailedDisks(partition))
+                throw new Refusal("Every replica of " + partition + " is on a disk that has failed, so there is nothing"
+                        + " to copy. Repair the disk and restart its broker, or delete the topic");
             for (int slot = 0; slot < partition.replicas.length; slot++) {
                 if (partition.disk(slot) < 0 && goal.leavingDisks.containsKey(partition.replicas[slot]))
                     reasons.add(
@@ -135,10 +150,10 @@ final class Mover implements Check {
                 List<Move> batch = Batches.take(open);
                 if (transfers.current(batch).size() < batch.size())
                     return List.of("partitions have changed, and are read again");
+                Copies copies = new Copies().add(batch);
                 // Another program may have removed the rates since the last batch.
-                rate = 0;
-                followThrottle();
-                throttles.list(batch);
+                rates.set(copies, throttle.getAsLong());
+                throttledReplicas.follow(copies);
                 transfers.start(batch, plan.before);
                 await(batch, progress);
                 endBatch();
@@ -152,6 +167,7 @@ final class Mover implements Check {
 
     private void await(List<Move> batch, Progress progress) throws ExecutionException, InterruptedException {
         List<String> said = List.of();
+        boolean isSlow = false;
         for (long pause = 500; ; pause = Math.min(2 * pause, 4000)) {
             Shutdown.sleep(pause);
             Transfers.Traffic traffic = transfers.traffic(batch);
@@ -160,19 +176,23 @@ final class Mover implements Check {
             if (absent.isEmpty()) progress.update(traffic.arrived);
             else if (!absent.equals(said)) System.out.println("Paused: " + String.join(", ", absent));
             said = absent;
-            followThrottle();
+            isSlow |= absent.isEmpty() && progress.isStalled();
+            followThrottle(traffic.copies, isSlow);
         }
         progress.finish(batch.stream().mapToLong(Move::bytes).sum());
     }
 
-    private void followThrottle() throws ExecutionException, InterruptedException {
-        long wanted = throttle.getAsLong();
-        if (wanted != rate) throttles.setRate(wanted);
-        rate = wanted;
+    /**
+     * Throttles only what is still copied, because the writes to a listed partition use up its leader's rate too. If they
+     * leave too little of a shared rate for the copies to catch up, each leader gets the whole throttle.
+     */
+    private void followThrottle(Copies copies, boolean isSlow) throws ExecutionException, InterruptedException {
+        rates.follow(isSlow ? new Copies() : copies, throttle.getAsLong());
+        throttledReplicas.follow(copies);
     }
 
     private void endBatch() throws ExecutionException, InterruptedException {
-        throttles.unlist();
+        throttledReplicas.clear();
         transfers.forget();
     }
 
@@ -183,7 +203,8 @@ final class Mover implements Check {
     }
 
     private List<String> unthrottle() throws ExecutionException, InterruptedException {
-        return throttles.remove().stream()
+        throttledReplicas.clear();
+        return rates.remove().stream()
                 .filter(broker -> operation.brokers.contains(Integer.valueOf(broker)))
                 .map(broker -> "broker " + broker + " is down, and still has a throttle")
                 .collect(Collectors.toList());

@@ -33,10 +33,14 @@ final class Progress {
         String left = done == 0
                 ? ""
                 : ", about " + Amounts.time((long) ((double) (total - done) / done * (now() - start))) + " left";
-        if (now() - lastGrowth >= STALLED_SECONDS)
+        if (isStalled())
             left = ". The new replicas do not catch up: the throttle must be above the rate at which clients write";
         System.out.println(
                 "[" + Amounts.bar(done, total, 20) + "] " + Amounts.bytes(done) + " of " + Amounts.bytes(total) + left);
+    }
+
+    boolean isStalled() {
+        return now() - lastGrowth >= STALLED_SECONDS;
     }
 
     void finish(long bytesOfBatch) {

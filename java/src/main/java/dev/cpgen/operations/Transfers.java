@@ -4,14 +4,15 @@ import dev.cpgen.placement.Move;
 import dev.cpgen.placement.Snapshot;
 import dev.cpgen.placement.Survey;
 import dev.cpgen.provision.journal.Journal;
+import dev.cpgen.reassignment.Copies;
+import dev.cpgen.reassignment.Marks;
+import dev.cpgen.reassignment.Reassignments;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,18 +20,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.LogDirDescription;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.TopicPartitionReplica;
-import org.apache.kafka.common.errors.NoReassignmentInProgressException;
-import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 
-/** Starts, watches and cancels moves in Kafka. */
+/** The moves of runs: records them before they start, watches them, and cancels them. */
 final class Transfers {
     /** What is on its way. */
     static final class Traffic {
@@ -38,21 +35,21 @@ final class Transfers {
         final Set<TopicPartition> moving = new HashSet<>();
         /** The bytes that have arrived for the moves that were asked about. */
         long arrived;
+        /** What the moves of runs still copy between brokers. */
+        Copies copies;
     }
 
     private final Admin admin;
     private final Journal journal;
+    private final Reassignments reassignments;
     /** The numbers of the partitions that runs have started to move, by topic. */
     private final Marks started;
 
     Transfers(Admin admin, Journal journal) {
         this.admin = admin;
         this.journal = journal;
+        reassignments = new Reassignments(admin);
         started = new Marks(journal, "moves");
-    }
-
-    private static TopicPartition name(Move move) {
-        return new TopicPartition(move.from.topic, move.from.partition);
     }
 
     /** Returns the moves whose partitions are still where the plan has found them. */
@@ -65,7 +62,7 @@ final class Transfers {
                         info.replicas().stream().mapToInt(Node::id).toArray());
         }
         return moves.stream()
-                .filter(move -> Arrays.equals(now.get(name(move)), move.from.replicas))
+                .filter(move -> Arrays.equals(now.get(move.name()), move.from.replicas))
                 .collect(Collectors.toList());
     }
 
@@ -74,50 +71,22 @@ final class Transfers {
     }
 
     void start(List<Move> moves, Snapshot snapshot) throws ExecutionException, InterruptedException {
-        Map<Integer, List<Snapshot.Disk>> disks = new HashMap<>();
-        snapshot.brokers.forEach(broker -> disks.put(broker.id, broker.disks));
         Map<String, List<String>> marks = new TreeMap<>();
-        Map<TopicPartitionReplica, String> paths = new HashMap<>();
-        Map<TopicPartition, Optional<NewPartitionReassignment>> assignments = new HashMap<>();
-        for (Move move : moves) {
+        for (Move move : moves)
             marks.computeIfAbsent(move.from.topic, none -> new ArrayList<>())
                     .add(Integer.toString(move.from.partition));
-            for (int slot : move.copies()) {
-                int broker = move.to.replicas[slot];
-                if (disks.get(broker).size() > 1) {
-                    TopicPartitionReplica replica =
-                            new TopicPartitionReplica(move.from.topic, move.from.partition, broker);
-                    paths.put(replica, disks.get(broker).get(move.to.disk(slot)).path);
-                }
-            }
-            if (!Arrays.equals(move.from.replicas, move.to.replicas))
-                assignments.put(name(move), Optional.of(new NewPartitionReassignment(move.replicas())));
-        }
         started.add(marks);
         journal.fence();
-        // A broker that lacks the replica refuses, and remembers the disk for when it gets it.
-        await(admin.alterReplicaLogDirs(paths).values().values(), ReplicaNotAvailableException.class);
-        if (assignments.isEmpty()) return;
-        for (KafkaFuture<Void> answer :
-                admin.alterPartitionReassignments(assignments).values().values()) Settings.exists(answer);
-    }
-
-    private static void await(Collection<KafkaFuture<Void>> answers, Class<? extends Exception> harmless)
-            throws ExecutionException, InterruptedException {
-        for (KafkaFuture<Void> answer : answers) {
-            try {
-                Settings.exists(answer);
-            } catch (ExecutionException error) {
-                if (!harmless.isInstance(error.getCause())) throw error;
-            }
-        }
+        Reassignments.await(reassignments.start(moves, snapshot).values());
     }
 
     /** Asks the brokers that get data by `batch`, or all brokers if it is empty. */
     Traffic traffic(List<Move> batch) throws ExecutionException, InterruptedException {
         Traffic traffic = new Traffic();
-        traffic.moving.addAll(
-                admin.listPartitionReassignments().reassignments().get().keySet());
+        Map<TopicPartition, PartitionReassignment> running = new HashMap<>(reassignments.running());
+        traffic.moving.addAll(running.keySet());
+        running.keySet().retainAll(ours());
+        traffic.copies = Copies.read(admin, running);
         Map<Integer, List<Move>> incoming = new TreeMap<>();
         for (Move move : batch)
             for (int slot : move.copies())
@@ -126,20 +95,16 @@ final class Transfers {
         for (int broker : Health.serving(admin)) {
             if (!batch.isEmpty() && !incoming.containsKey(broker)) continue;
             Map<TopicPartition, Long> sizes = new HashMap<>();
-            for (LogDirDescription disk : disks(broker).values()) {
+            for (LogDirDescription disk : reassignments.disks(broker).values()) {
                 disk.replicaInfos().forEach((partition, replica) -> {
                     if (replica.isFuture()) traffic.moving.add(partition);
                     sizes.merge(partition, replica.size(), Math::min);
                 });
             }
             for (Move move : incoming.getOrDefault(broker, List.of()))
-                traffic.arrived += Math.min(move.from.bytes, sizes.getOrDefault(name(move), 0L));
+                traffic.arrived += Math.min(move.from.bytes, sizes.getOrDefault(move.name(), 0L));
         }
         return traffic;
-    }
-
-    private Map<String, LogDirDescription> disks(int broker) throws ExecutionException, InterruptedException {
-        return admin.describeLogDirs(List.of(broker)).descriptions().get(broker).get();
     }
 
     /** Returns the partitions that runs have started to move. */
@@ -161,23 +126,7 @@ final class Transfers {
         Set<TopicPartition> ours = ours();
         if (ours.isEmpty()) return;
         journal.fence();
-        Map<TopicPartition, Optional<NewPartitionReassignment>> none = new HashMap<>();
-        ours.forEach(partition -> none.put(partition, Optional.empty()));
-        await(admin.alterPartitionReassignments(none).values().values(), NoReassignmentInProgressException.class);
-        for (int broker : Health.serving(admin)) {
-            Map<TopicPartitionReplica, String> present = new HashMap<>();
-            Set<TopicPartitionReplica> copied = new HashSet<>();
-            disks(broker)
-                    .forEach((path, disk) -> disk.replicaInfos().forEach((partition, replica) -> {
-                        if (!ours.contains(partition)) return;
-                        TopicPartitionReplica name =
-                                new TopicPartitionReplica(partition.topic(), partition.partition(), broker);
-                        if (replica.isFuture()) copied.add(name);
-                        else present.put(name, path);
-                    }));
-            present.keySet().retainAll(copied);
-            await(admin.alterReplicaLogDirs(present).values().values(), ReplicaNotAvailableException.class);
-        }
+        reassignments.cancel(ours);
         forget();
     }
 

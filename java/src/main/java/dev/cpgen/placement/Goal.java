@@ -18,6 +18,16 @@ public final class Goal {
     /** False if nothing else shall move. */
     public boolean balance = true;
 
+    /** False if a plan that balances shall leave full disks as they are. */
+    public boolean relievesDisks = true;
+    /** The replication factor that topics must get. Those that do not exist are ignored. */
+    public Map<String, Integer> replicas = new TreeMap<>();
+
+    /** True if it asks for replication factors, and for nothing else. */
+    public boolean onlyResizes() {
+        return !replicas.isEmpty() && !balance && leaving.isEmpty() && leavingDisks.isEmpty();
+    }
+
     public boolean leaves(int broker, String path) {
         return leaving.contains(broker)
                 || leavingDisks.getOrDefault(broker, Set.of()).contains(path);

@@ -44,7 +44,11 @@ public final class Host {
             hasOpenDisk |= isOpen(at);
             if (isOpen(at)) total += disk.totalBytes;
         }
-        isOpen = hasOpenDisk && !isLeaving && !broker.down;
+        int failed = broker.failedDisk();
+        // Kafka does not say which of several failed disks had a replica. `Survey` names the first.
+        for (int at = 0; at < leaves.length; at++) if (broker.disks.get(at).failed) leaves[failed] |= leaves[at];
+        // While a disk is offline, Kafka refuses to copy a replica between the other disks of its broker.
+        isOpen = hasOpenDisk && !isLeaving && !broker.down && failed < 0;
         capacity = total;
     }
 

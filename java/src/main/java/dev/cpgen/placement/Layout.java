@@ -138,6 +138,18 @@ public final class Layout {
         occupy(at, slot, to);
     }
 
+    /** Returns the position of a replica's disk in its broker, or -1. */
+    public int disk(int at, int slot) {
+        return disks[at][slot];
+    }
+
+    /** Moves a replica that has not moved yet to the emptiest disk of its broker, which has room. */
+    public void changeDisk(int at, int slot) {
+        Host host = host(at, slot);
+        disks[at][slot] = host.emptiest(bytes(at));
+        host.reserve(disks[at][slot], bytes(at));
+    }
+
     /** Adds a replica on a broker that has room. */
     void add(int at, Host to) {
         int slot = replicas[at].length;
@@ -146,7 +158,7 @@ public final class Layout {
         occupy(at, slot, to);
     }
 
-    /** Removes a replica other than the first. */
+    /** Removes a replica. The last one takes its place. */
     void remove(int at, int slot) {
         vacate(at, slot);
         int last = replicas[at].length - 1;

@@ -2,6 +2,7 @@ package dev.cpgen.placement;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.TopicPartition;
 
 /** The new place of one partition. */
 public final class Move {
@@ -21,6 +22,10 @@ public final class Move {
             if (before < 0 || from.disk(before) != to.disk(at)) copies.add(at);
         }
         return copies;
+    }
+
+    public TopicPartition name() {
+        return new TopicPartition(from.topic, from.partition);
     }
 
     public long bytes() {

@@ -15,7 +15,15 @@ public final class Resize {
 
     /** `isInSync` says if the replica on a broker is in the ISR. Those that are not are the first to go. */
     public Resize(Snapshot snapshot, Map<String, Integer> factors, BiPredicate<Snapshot.Partition, Integer> isInSync) {
-        Layout layout = new Layout(snapshot, new Goal());
+        this(new Layout(snapshot, new Goal()), factors, isInSync);
+    }
+
+    /** Gives topics the factors of a goal. Kafka finishes a reassignment only when replicas that stay are in sync. */
+    public Resize(Snapshot snapshot, Goal goal) {
+        this(new Layout(snapshot, goal), goal.replicas, (partition, broker) -> true);
+    }
+
+    private Resize(Layout layout, Map<String, Integer> factors, BiPredicate<Snapshot.Partition, Integer> isInSync) {
         double bytes = 1;
         double count = 1;
         for (Host host : layout.hosts) {
@@ -39,8 +47,9 @@ public final class Resize {
         moves.removeIf(move -> unplaced.contains(move.from.topic));
     }
 
-    /** Returns the replica to drop: out of sync, in a crowded rack, on a full broker. The preferred leader stays. */
+    /** Returns the replica to drop: one that leaves; else not the preferred leader, but out of sync, in a crowded rack, on a full broker. */
     private static int surplus(Layout layout, int at, BiPredicate<Snapshot.Partition, Integer> isInSync) {
+        for (int slot = layout.replicas(at) - 1; slot >= 0; slot--) if (layout.leaves(at, slot)) return slot;
         int worst = 1;
         long most = -1;
         for (int slot = 1; slot < layout.replicas(at); slot++) {

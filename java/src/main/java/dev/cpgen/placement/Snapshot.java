@@ -11,6 +11,16 @@ public final class Snapshot {
     public List<Broker> brokers = new ArrayList<>();
     public List<Partition> partitions = new ArrayList<>();
 
+    /** True if each replica of a partition is on a disk that has failed. */
+    public boolean hasOnlyFailedDisks(Partition partition) {
+        int failed = 0;
+        for (Broker broker : brokers) {
+            int slot = partition.indexOf(broker.id);
+            if (slot >= 0 && partition.disk(slot) >= 0 && broker.disks.get(partition.disk(slot)).failed) failed++;
+        }
+        return failed == partition.replicas.length;
+    }
+
     /** A broker that is registered, or that a partition names. */
     public static final class Broker {
         public int id;
@@ -19,6 +29,12 @@ public final class Snapshot {
 
         public boolean down;
         public List<Disk> disks = new ArrayList<>();
+
+        /** Returns the position of its first disk that has failed, or -1. */
+        public int failedDisk() {
+            for (int at = 0; at < disks.size(); at++) if (disks.get(at).failed) return at;
+            return -1;
+        }
     }
 
     /** A log directory. */
@@ -30,6 +46,13 @@ public final class Snapshot {
         public long usedBytes;
         /** True if it takes no new replica, because it is cordoned or has failed. */
         public boolean closed;
+        /** True if the broker has taken it offline. Its replicas cannot be read. */
+        public boolean failed;
+
+        /** Returns the share of it that is used. 0 if its size is unknown. */
+        public double fill() {
+            return totalBytes == 0 ? 0 : (double) usedBytes / totalBytes;
+        }
     }
 
     /** A partition. Its first replica is the preferred leader. */

@@ -80,8 +80,23 @@ public final class Survey {
             for (Map.Entry<String, LogDirDescription> disk : new TreeMap<>(disks).entrySet())
                 addDisk(broker, disk.getKey(), disk.getValue(), partitions);
         }
+        for (TopicDescription topic : topics)
+            for (TopicPartitionInfo info : topic.partitions())
+                findOffline(partitions.get(new TopicPartition(topic.name(), info.partition())), info, brokers);
         snapshot.brokers.addAll(brokers.values());
         return snapshot;
+    }
+
+    /** Kafka lists no replicas for a failed disk. They are those that no other disk has, and that do not serve. */
+    private static void findOffline(
+            Snapshot.Partition partition, TopicPartitionInfo info, Map<Integer, Snapshot.Broker> brokers) {
+        boolean hasLeader = info.leader() != null && !info.leader().isEmpty();
+        for (int slot = 0; slot < partition.replicas.length; slot++) {
+            if (partition.disks[slot] >= 0) continue;
+            int id = partition.replicas[slot];
+            if (!hasLeader || info.isr().stream().noneMatch(node -> node.id() == id))
+                partition.disks[slot] = brokers.get(id).failedDisk();
+        }
     }
 
     private static Snapshot.Broker add(Map<Integer, Snapshot.Broker> brokers, Node node, boolean isDown) {
@@ -97,7 +112,8 @@ public final class Survey {
             Snapshot.Broker broker, String path, LogDirDescription said, Map<TopicPartition, Snapshot.Partition> all) {
         Snapshot.Disk disk = new Snapshot.Disk();
         disk.path = path;
-        disk.closed = said.error() != null;
+        disk.failed = said.error() != null;
+        disk.closed = disk.failed;
         said.replicaInfos().forEach((name, replica) -> {
             disk.usedBytes += replica.size();
             Snapshot.Partition partition = all.get(name);

@@ -210,6 +210,55 @@ class PlannerTest {
         assertTrue(said.startsWith("No broker has room: broker 0 is 85 % full, broker 1 is 90 % full"), said);
     }
 
+    private static void warns(Snapshot snapshot, Goal goal, String words) {
+        String chart = Chart.of(Planner.plan(snapshot, goal), GIB);
+        assertTrue(chart.contains(words), chart);
+    }
+
+    @Test
+    void aBalanceThatCannotBeReachedIsExplained() {
+        Snapshot huge = of(null, null);
+        Clusters.add(huge, "huge", 0, 30 * GIB, 0);
+        Clusters.add(huge, "small", 0, 10 * GIB, 1);
+        warns(
+                huge,
+                new Goal(),
+                "Warning: the bytes cannot be balanced within 10 %: broker 0 ends with 150 % of its share, and broker 1"
+                        + " with 50 %. Partition huge-0 has 30.0 GiB, more than the share of a broker.");
+
+        Snapshot three = of(null, null);
+        for (int number = 0; number < 3; number++) Clusters.add(three, "t", number, 10 * GIB, 0);
+        warns(three, new Goal(), "The partitions are too few or too unequal");
+        Goal excluding = new Goal();
+        excluding.excludedTopics.add("t");
+        warns(three, excluding, "excludedTopics may not leave broker 0");
+        three.brokers.get(1).disks.get(0).usedBytes = 75 * GIB;
+        warns(three, new Goal(), "would fill the disks of broker 1 beyond 80 %");
+
+        Snapshot racks = of("a", "a", "b");
+        for (int number = 0; number < 8; number++) Clusters.add(racks, "t", number, GIB, number % 2, 2);
+        warns(racks, new Goal(), "the brokers of a smaller rack end fuller");
+    }
+
+    @Test
+    void aGoalChangesReplicationFactorsAndDropsWhatLeaves() {
+        Snapshot snapshot = of(null, null, null, null);
+        Clusters.add(snapshot, "few", 0, GIB, 1);
+        Clusters.add(snapshot, "many", 0, GIB, 0, 1, 2, 3);
+        Goal goal = new Goal();
+        goal.balance = false;
+        goal.leaving.add(0);
+        goal.replicas.putAll(Map.of("few", 3, "many", 3, "missing", 3));
+        Plan plan = Planner.plan(snapshot, goal);
+        for (Move move : plan.moves()) assertEquals(Set.of(1, 2, 3), Set.copyOf(move.replicas()));
+        assertEquals(2 * GIB, plan.bytes());
+        assertEquals(List.of(), Planner.plan(plan.after, goal).waves);
+        goal.replicas.put("few", 5);
+        String said =
+                assertThrows(Refusal.class, () -> Planner.plan(snapshot, goal)).getMessage();
+        assertTrue(said.startsWith("Topic few needs 5 brokers"), said);
+    }
+
     @Test
     void aNewReplicationFactorKeepsToTheSameRules() {
         Snapshot snapshot = of("a", "a", "b", "b", "c");

@@ -162,7 +162,7 @@ final class FakeKafka {
                 each((Collection<Integer>) request, broker -> KafkaFuture.completedFuture(Map.of()));
             case "listPartitionReassignments" ->
                 KafkaFuture.completedFuture(
-                        each(moving, partition -> new PartitionReassignment(List.of(), List.of(), List.of())));
+                        each(moving, partition -> new PartitionReassignment(List.of(1, 2), List.of(2), List.of())));
             case "alterPartitionReassignments" ->
                 each(((Map<TopicPartition, ?>) request).keySet(), partition -> write(() -> moving.add(partition)));
             case "describeAcls" -> {

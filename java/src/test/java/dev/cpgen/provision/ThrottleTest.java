@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.cpgen.provision.run.Mode;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,10 @@ final class ThrottleTest {
         for (String name : values.topics.keySet()) kafka.create(name, Map.of());
         values.topics.get("a").replicas = 2;
         assertFalse(round());
-        assertEquals(2, kafka.brokers.get("1").size());
-        assertEquals(2, kafka.topics.get("a").size());
+        assertEquals(
+                Set.of("leader.replication.throttled.rate"),
+                kafka.brokers.get("1").keySet());
+        assertEquals(Map.of("leader.replication.throttled.replicas", "2147483647:0,0:1,0:2"), kafka.topics.get("a"));
         kafka.moving.clear();
         // The fake shows no new replicas.
         values.topics.get("a").replicas = null;
@@ -47,13 +50,13 @@ final class ThrottleTest {
     void itStaysWhileReplicasOfOthersMove() throws Exception {
         kafka.moving.add(new TopicPartition("other", 0));
         assertTrue(round());
-        leavesRates(2);
+        leavesRates(1);
     }
 
     @Test
     void itStaysForAMoveThatBeginsInTheSameRound() throws Exception {
         values.topics.get("b").replicas = 2;
         assertFalse(round());
-        leavesRates(2);
+        leavesRates(1);
     }
 }

@@ -1,5 +1,8 @@
 package dev.cpgen.provision.kind;
 
+import static dev.cpgen.reassignment.ThrottledReplicas.FOLLOWERS;
+import static dev.cpgen.reassignment.ThrottledReplicas.LEADERS;
+
 import dev.cpgen.placement.Move;
 import dev.cpgen.placement.Resize;
 import dev.cpgen.placement.Snapshot;
@@ -8,19 +11,24 @@ import dev.cpgen.provision.run.Change;
 import dev.cpgen.provision.run.Report;
 import dev.cpgen.provision.run.Report.Outcome;
 import dev.cpgen.provision.run.Writer;
+import dev.cpgen.provision.state.State;
 import dev.cpgen.provision.state.Topic;
+import dev.cpgen.reassignment.Configs;
+import dev.cpgen.reassignment.Copies;
+import dev.cpgen.reassignment.Rates;
+import dev.cpgen.reassignment.Reassignments;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
@@ -33,28 +41,29 @@ import org.apache.kafka.common.config.ConfigResource;
  * run.
  */
 final class Replicas {
-    private static final String LEADER = "leader.replication.throttled.";
-    private static final String FOLLOWER = "follower.replication.throttled.";
     /** A replica of a partition that no topic has. */
     private static final String MARK = Integer.MAX_VALUE + ":0";
 
     private final Admin admin;
     private final Map<String, Topic> wanted;
-    private final Throttle throttle;
+    private final long throttle;
+    private final Rates rates;
     private final Writer writer;
     private final Report report;
     private final Configs configs;
+    private final Reassignments reassignments;
     private final Set<String> throttled = new TreeSet<>();
     private long lastNote = System.nanoTime();
-    private boolean hasSetRate;
 
-    Replicas(Admin admin, Map<String, Topic> wanted, Throttle throttle, Writer writer, Report report) {
+    Replicas(Admin admin, State state, Rates rates, Writer writer, Report report) {
         this.admin = admin;
-        this.wanted = wanted;
-        this.throttle = throttle;
+        this.rates = rates;
         this.writer = writer;
         this.report = report;
+        wanted = state.topics;
+        throttle = state.settings.moveThrottle;
         configs = new Configs(admin, ConfigResource.Type.TOPIC);
+        reassignments = new Reassignments(admin);
     }
 
     void reconcile(Map<String, TopicDescription> topics, Map<String, Map<String, TopicPlan.Property>> own)
@@ -62,7 +71,7 @@ final class Replicas {
         Set<String> different = new TreeSet<>();
         throttled.retainAll(topics.keySet());
         topics.forEach((name, topic) -> {
-            TopicPlan.Property list = own.get(name).get(LEADER + "replicas");
+            TopicPlan.Property list = own.get(name).get(LEADERS);
             if (list != null && list.value != null && list.value.contains(MARK)) throttled.add(name);
             Short count = wanted.get(name).replicas;
             if (count != null
@@ -71,17 +80,20 @@ final class Replicas {
         });
         if (different.isEmpty() && throttled.isEmpty()) return;
 
+        Map<TopicPartition, PartitionReassignment> running = new HashMap<>(reassignments.running());
+        boolean isQuiet = running.isEmpty();
         Set<String> moving = new TreeSet<>();
-        Set<TopicPartition> partitions =
-                admin.listPartitionReassignments().reassignments().get().keySet();
-        for (TopicPartition partition : partitions) {
+        for (TopicPartition partition : running.keySet()) {
             if (different.contains(partition.topic()) || throttled.contains(partition.topic()))
                 moving.add(partition.topic());
         }
-        if (!moving.isEmpty()) follow(partitions.size());
+        if (!moving.isEmpty()) note(running.size());
+        running.keySet().removeIf(partition -> !throttled.contains(partition.topic()));
+        Copies copies = Copies.read(admin, running);
+        follow(moving, copies, own);
         different.removeAll(moving);
         if (!different.isEmpty()) {
-            for (String name : move(different, topics)) {
+            for (String name : move(different, topics, copies)) {
                 // Fewer replicas are there at once.
                 if (throttled.contains(name)) moving.add(name);
                 else report.revisit(name);
@@ -90,12 +102,28 @@ final class Replicas {
         moving.forEach(report::awaitMove);
         Set<String> arrived = new TreeSet<>(throttled);
         arrived.removeAll(moving);
-        release(arrived, partitions.isEmpty() && moving.isEmpty());
+        release(arrived, isQuiet && moving.isEmpty());
     }
 
-    /** Says once a minute how far the moves are. An earlier run may have started them with another rate. */
-    private void follow(int partitions) throws Exception {
-        if (!hasSetRate && throttled.stream().anyMatch(report::mayChange)) setRate();
+    /** Throttles only what is still copied. An earlier run may have started it with another rate, or throttled followers. */
+    private void follow(Set<String> moving, Copies copies, Map<String, Map<String, TopicPlan.Property>> own)
+            throws Exception {
+        Map<String, Map<String, String>> changes = new TreeMap<>();
+        boolean hasThrottled = false;
+        for (String name : moving) {
+            if (!throttled.contains(name) || !report.mayChange(name)) continue;
+            hasThrottled = true;
+            Map<String, String> lists = lists(copies, name);
+            TopicPlan.Property leaders = own.get(name).get(LEADERS);
+            boolean isCurrent = leaders != null && lists.get(LEADERS).equals(leaders.value);
+            if (!isCurrent || own.get(name).containsKey(FOLLOWERS)) changes.put(name, lists);
+        }
+        if (hasThrottled) rates.follow(copies, throttle);
+        if (!changes.isEmpty()) configs.write(changes);
+    }
+
+    /** Says once a minute how far the moves are. */
+    private void note(int partitions) {
         if (System.nanoTime() - lastNote < 60_000_000_000L) return;
         lastNote = System.nanoTime();
         System.out.println(
@@ -104,7 +132,7 @@ final class Replicas {
     }
 
     /** Starts to move replicas, and returns the topics that move. */
-    private Set<String> move(Set<String> names, Map<String, TopicDescription> topics) throws Exception {
+    private Set<String> move(Set<String> names, Map<String, TopicDescription> topics, Copies copies) throws Exception {
         Map<String, Integer> factors = new TreeMap<>();
         for (String name : names) factors.put(name, (int) wanted.get(name).replicas);
         Snapshot snapshot = Survey.read(admin, Survey.topics(admin));
@@ -114,37 +142,22 @@ final class Replicas {
             int count = factors.get(name);
             String lack = count > brokers
                     ? ", and " + brokers + " are there. Start more"
-                    : " that are not cordoned and stay below 80 % of their disks. Grow the disks";
+                    : " that are not cordoned, have no failed disk, and stay below 80 % of their disks. Grow the disks";
             report.await(name, "it needs " + count + " brokers" + lack + ", or write fewer replicas.");
         }
         Map<String, List<Move>> moves = new TreeMap<>();
         for (Move move : resize.moves)
             moves.computeIfAbsent(move.from.topic, none -> new ArrayList<>()).add(move);
-        Map<String, Map<String, String>> throttles = new TreeMap<>();
-        Map<String, Change<Map<TopicPartition, Optional<NewPartitionReassignment>>>> changes = new TreeMap<>();
+        Map<String, Change<List<Move>>> changes = new TreeMap<>();
         moves.forEach((name, own) -> {
-            Map<TopicPartition, Optional<NewPartitionReassignment>> targets = new HashMap<>();
-            StringJoiner sources = new StringJoiner(",").add(MARK);
-            StringJoiner copies = new StringJoiner(",");
-            for (Move move : own) {
-                int number = move.from.partition;
-                targets.put(
-                        new TopicPartition(name, number), Optional.of(new NewPartitionReassignment(move.replicas())));
-                for (int broker : move.from.replicas) sources.add(number + ":" + broker);
-                for (int slot : move.copies()) copies.add(number + ":" + move.to.replicas[slot]);
-            }
             int now = own.get(0).from.replicas.length;
-            changes.put(name, Change.update(now + " to " + factors.get(name) + " replicas", targets));
-            if (copies.length() > 0) throttles.put(name, lists(sources.toString(), copies.toString()));
+            changes.put(name, Change.update(now + " to " + factors.get(name) + " replicas", own));
         });
-        return writer.change(changes, Map::size, parts -> {
-            throttle(throttles, parts.keySet());
-            Map<TopicPartition, Optional<NewPartitionReassignment>> request = new HashMap<>();
-            parts.values().forEach(request::putAll);
-            Map<String, Set<TopicPartition>> partitions = new HashMap<>();
-            parts.forEach((name, targets) -> partitions.put(name, targets.keySet()));
-            return Writer.join(
-                    partitions, admin.alterPartitionReassignments(request).values()::get);
+        return writer.change(changes, List::size, parts -> {
+            List<Move> starting = Writer.flatten(parts);
+            throttle(copies.add(starting), parts.keySet());
+            Map<TopicPartition, KafkaFuture<Void>> answers = reassignments.start(starting, snapshot);
+            return Writer.join(parts, move -> answers.get(move.name()));
         });
     }
 
@@ -154,19 +167,14 @@ final class Replicas {
                 || all.get(partition.partition).isr().stream().anyMatch(node -> node.id() == broker);
     }
 
-    /** Limits the rate of all brokers, and names the replicas to which it applies. */
-    private void throttle(Map<String, Map<String, String>> throttles, Set<String> names) throws Exception {
-        Map<String, Map<String, String>> growing = new TreeMap<>(throttles);
-        growing.keySet().retainAll(names);
+    /** Names the replicas of these topics that are throttled, and limits the rate of all brokers. */
+    private void throttle(Copies copies, Set<String> names) throws Exception {
+        Map<String, Map<String, String>> growing = new TreeMap<>();
+        for (String name : names) if (copies.leaderLists().containsKey(name)) growing.put(name, lists(copies, name));
         if (growing.isEmpty()) return;
         throttled.addAll(growing.keySet());
-        configs.alterAndWait(growing);
-        setRate();
-    }
-
-    private void setRate() throws Exception {
-        throttle.set();
-        hasSetRate = true;
+        configs.write(growing);
+        rates.set(copies, throttle);
     }
 
     /**
@@ -182,18 +190,24 @@ final class Replicas {
                             Outcome.CHANGED,
                             "replicas are in place, throttle removed",
                             "remove its throttle",
-                            lists(null, null)));
+                            lists(null)));
         }
         throttled.removeAll(writer.change(changes, Map::size, parts -> {
-            if (isLast) throttle.remove();
+            if (isLast) rates.remove();
             return configs.alter(parts);
         }));
     }
 
-    private static Map<String, String> lists(String leaders, String followers) {
+    private static Map<String, String> lists(Copies copies, String topic) {
+        StringJoiner leaders = new StringJoiner(",").add(MARK);
+        copies.leaderLists().getOrDefault(topic, Set.of()).forEach(leaders::add);
+        return lists(leaders.toString());
+    }
+
+    private static Map<String, String> lists(String leaders) {
         Map<String, String> lists = new HashMap<>();
-        lists.put(LEADER + "replicas", leaders);
-        lists.put(FOLLOWER + "replicas", followers);
+        lists.put(LEADERS, leaders);
+        lists.put(FOLLOWERS, null);
         return lists;
     }
 }

@@ -9,6 +9,8 @@ import dev.cpgen.provision.state.Json;
 import dev.cpgen.provision.state.Spec;
 import dev.cpgen.provision.state.State;
 import dev.cpgen.provision.state.Topic;
+import dev.cpgen.reassignment.Configs;
+import dev.cpgen.reassignment.Rates;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,6 +40,7 @@ final class Topics implements Kind {
     private final Report report;
     private final Ledger ledger;
     private final Configs configs;
+    private final TopicProperties properties;
     private final Replicas replicas;
     private final Map<String, Uuid> ids = new HashMap<>();
 
@@ -48,8 +51,9 @@ final class Topics implements Kind {
         this.ledger = ledger;
         wanted = state.topics;
         configs = new Configs(admin, ConfigResource.Type.TOPIC);
-        Throttle throttle = new Throttle(admin, state.settings.moveThrottle, ledger.shared("throttles"));
-        replicas = new Replicas(admin, wanted, throttle, writer, report);
+        properties = new TopicProperties(admin);
+        Rates rates = new Rates(admin, ledger.marks("throttles"), /* movesBetweenDisks= */ false);
+        replicas = new Replicas(admin, state, rates, writer, report);
     }
 
     @Override
@@ -85,7 +89,7 @@ final class Topics implements Kind {
         writer.change(
                 absent, part -> 1, parts -> admin.deleteTopics(parts.keySet()).topicNameValues());
         create(missing);
-        Map<String, Map<String, TopicPlan.Property>> own = configs.own(present, false);
+        Map<String, Map<String, TopicPlan.Property>> own = properties.own(present, false);
         Map<String, TopicDescription> topics = new TreeMap<>();
         for (List<String> some : Writer.divide(configure(own), name -> 4))
             topics.putAll(admin.describeTopics(some).allTopicNames().get());
@@ -143,7 +147,7 @@ final class Topics implements Kind {
                 name -> new TopicPlan(wanted.get(name).config, own.get(name), ledger.get(name).managed);
         List<String> doubtful = new ArrayList<>(own.keySet());
         doubtful.removeIf(name -> planner.apply(name).refusal().isEmpty());
-        own.putAll(configs.own(doubtful, true));
+        own.putAll(properties.own(doubtful, true));
         List<String> safe = new ArrayList<>();
         Map<String, Change<Map<String, String>>> changes = new TreeMap<>();
         for (String name : own.keySet()) {

@@ -2,6 +2,7 @@ package dev.cpgen.provision.run;
 
 import dev.cpgen.provision.journal.Applied;
 import dev.cpgen.provision.journal.Journal;
+import dev.cpgen.reassignment.Marks;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,6 +29,11 @@ public final class Ledger {
     /** Returns a section that belongs to no scope. */
     public Ledger shared(String name) {
         return new Ledger(journal, name, null, isReadOnly);
+    }
+
+    /** Returns a section that belongs to no scope, as marks. Only a run that may change Kafka writes them. */
+    public Marks marks(String name) {
+        return new Marks(journal, name);
     }
 
     private String scope() {

@@ -1,4 +1,4 @@
-package dev.cpgen.operations;
+package dev.cpgen.reassignment;
 
 import dev.cpgen.provision.journal.Applied;
 import dev.cpgen.provision.journal.Journal;
@@ -12,22 +12,22 @@ import java.util.TreeMap;
  * One section of the record: what runs have set in Kafka and have to take back. A mark is written before its change and
  * removed after the change is undone, so that a killed run leaves nothing unknown.
  */
-final class Marks {
+public final class Marks {
     private final Journal journal;
     private final String section;
 
-    Marks(Journal journal, String section) {
+    public Marks(Journal journal, String section) {
         this.journal = journal;
         this.section = section;
     }
 
-    Map<String, Set<String>> all() {
+    public Map<String, Set<String>> all() {
         Map<String, Set<String>> all = new TreeMap<>();
         journal.section(section).forEach((name, entry) -> all.put(name, entry.managed));
         return all;
     }
 
-    void add(Map<String, ? extends Collection<String>> marks) {
+    public void add(Map<String, ? extends Collection<String>> marks) {
         Map<String, Applied> entries = new HashMap<>();
         marks.forEach((name, more) -> {
             Applied known = journal.get(section, name);
@@ -38,7 +38,7 @@ final class Marks {
         journal.write(section, entries);
     }
 
-    void remove(Collection<String> names) {
+    public void remove(Collection<String> names) {
         Map<String, Applied> entries = new HashMap<>();
         for (String name : names) entries.put(name, null);
         journal.write(section, entries);

@@ -1,9 +1,8 @@
 package dev.cpgen.provision.kind;
 
 import dev.cpgen.provision.run.Writer;
-import java.util.ArrayList;
+import dev.cpgen.reassignment.Configs;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,44 +12,35 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSynonym;
-import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 
-/** Reads and changes the dynamic properties of topics or brokers. */
-final class Configs {
+/** Reads the properties that topics have set themselves. */
+final class TopicProperties {
     private final Admin admin;
-    private final ConfigResource.Type type;
+    private final Configs topics;
     /** The properties of one broker, once they are needed. */
     private Config broker;
 
-    Configs(Admin admin, ConfigResource.Type type) {
+    TopicProperties(Admin admin) {
         this.admin = admin;
-        this.type = type;
+        topics = new Configs(admin, ConfigResource.Type.TOPIC);
     }
 
-    /** Returns the properties that each resource has set itself. What they would inherit makes answers much larger. */
+    /** Returns them by topic. What they would inherit makes answers much larger. */
     Map<String, Map<String, TopicPlan.Property>> own(Collection<String> names, boolean withInherited) throws Exception {
-        ConfigSource source = type == ConfigResource.Type.TOPIC
-                ? ConfigSource.DYNAMIC_TOPIC_CONFIG
-                : ConfigSource.DYNAMIC_BROKER_CONFIG;
-        DescribeConfigsOptions options = new DescribeConfigsOptions().includeSynonyms(withInherited);
+        ConfigSource source = ConfigSource.DYNAMIC_TOPIC_CONFIG;
         Map<String, Map<String, TopicPlan.Property>> all = new TreeMap<>();
         for (List<String> some : Writer.divide(names, name -> 4)) {
-            List<ConfigResource> resources = new ArrayList<>();
-            for (String name : some) resources.add(new ConfigResource(type, name));
-            for (Map.Entry<ConfigResource, Config> one :
-                    admin.describeConfigs(resources, options).all().get().entrySet()) {
+            for (Map.Entry<String, KafkaFuture<Config>> answer :
+                    topics.describe(some, withInherited).entrySet()) {
                 Map<String, TopicPlan.Property> own = new TreeMap<>();
-                for (ConfigEntry entry : one.getValue().entries()) {
+                for (ConfigEntry entry : answer.getValue().get().entries()) {
                     if (entry.source() != source) continue;
                     String inherited = entry.synonyms().stream()
                             .filter(synonym -> synonym.source() != source)
@@ -63,7 +53,7 @@ final class Configs {
                             entry.name(),
                             new TopicPlan.Property(entry.value(), inherited, String.valueOf(entry.type())));
                 }
-                all.put(one.getKey().name(), own);
+                all.put(answer.getKey(), own);
             }
         }
         return all;
@@ -72,10 +62,11 @@ final class Configs {
     /** Returns the brokers' retention in milliseconds. A topic shows it only if they have it in that unit. */
     private Optional<String> brokersRetention() throws Exception {
         if (broker == null) {
-            Node any = admin.describeCluster().nodes().get().iterator().next();
-            ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, any.idString());
+            String id = admin.describeCluster().nodes().get().iterator().next().idString();
             try {
-                broker = admin.describeConfigs(Set.of(resource)).all().get().get(resource);
+                broker = new Configs(admin, ConfigResource.Type.BROKER)
+                        .read(Set.of(id))
+                        .get(id);
             } catch (ExecutionException error) {
                 if (!(error.getCause() instanceof AuthorizationException)) throw error;
                 broker = new Config(List.of());
@@ -87,24 +78,5 @@ final class Configs {
                 return Optional.of(Long.toString(unit.toMillis(Long.parseLong(entry.value()))));
         }
         return Optional.empty();
-    }
-
-    /** Sets properties by the name of their resource. Null resets one. */
-    Map<String, KafkaFuture<Void>> alter(Map<String, Map<String, String>> changes) {
-        Map<ConfigResource, Collection<AlterConfigOp>> request = new HashMap<>();
-        changes.forEach((name, properties) -> properties.forEach((property, value) -> request.computeIfAbsent(
-                        new ConfigResource(type, name), none -> new ArrayList<>())
-                .add(new AlterConfigOp(
-                        new ConfigEntry(property, value == null ? "" : value),
-                        value == null ? OpType.DELETE : OpType.SET))));
-        Map<String, KafkaFuture<Void>> answers = new HashMap<>();
-        admin.incrementalAlterConfigs(request)
-                .values()
-                .forEach((resource, answer) -> answers.put(resource.name(), answer));
-        return answers;
-    }
-
-    void alterAndWait(Map<String, Map<String, String>> changes) throws Exception {
-        for (KafkaFuture<Void> answer : alter(changes).values()) answer.get();
     }
 }
