@@ -102,3 +102,19 @@ fn two_runs_at_once_agree_on_the_ca() {
     assert_eq!(outputs.concat().matches("new CA").count(), 2, "{outputs:?}");
     assert_eq!(key(&folder, "orders-node-tls", "ca.crt").trim(), folder.read("secrets/ca/orders-node-ca.crt").trim());
 }
+
+#[test]
+fn http_users_are_reloaded_or_their_restart_is_named() {
+    for (version, reloading, restarted) in
+        [("8.3.0", 2, &["connect"][..]), ("7.9.2", 0, &["schema-registry", "connect", "rest-proxy"])]
+    {
+        let values =
+            format!("name: shop\nsecurity: {{ mode: strict }}\nplatform: {{ version: {version}, metadata: kraft }}\n");
+        let folder = Folder::with(&[("values.yaml", &values)]);
+        assert_eq!(folder.run(&["render"]).stdout.matches(r#"/users" reloadInterval="10";"#).count(), reloading);
+        let notes = folder.run(&["secrets"]).stderr;
+        let named: Vec<&str> =
+            notes.lines().filter_map(|line| Some(line.split_once("app.kubernetes.io/name=")?.1)).collect();
+        assert_eq!(named, restarted);
+    }
+}

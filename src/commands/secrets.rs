@@ -5,6 +5,8 @@ use kube_verdict::source::{Findings, visible};
 use super::render::judged;
 use super::{Failure, Output, exceptions, input};
 use crate::cli::Secrets;
+use crate::model::resolved::PLATFORM_LABEL;
+use crate::model::security::reading_users_once;
 use crate::model::{FORMATS, Values};
 use crate::overview::requirements;
 use crate::render::Templates;
@@ -34,6 +36,14 @@ pub fn run(args: &Secrets, output: &mut Output) -> Result<(), Failure> {
     }
     if report.iter().any(|(_, outcome)| *outcome == "new CA") {
         output.messages.push_str("note: back this folder up. Without it, the next run makes other CAs and passwords\n");
+    }
+    for component in reading_users_once(&values) {
+        let here = platform.namespace.as_ref().map(|name| format!(" -n {name}")).unwrap_or_default();
+        output.messages.push_str(&format!(
+            "note: {component} reads its HTTP users at its start. After you have removed a user or changed a password, run:\n  \
+             kubectl rollout restart deployment,statefulset{here} -l {PLATFORM_LABEL}={},app.kubernetes.io/name={component}\n",
+            platform.name
+        ));
     }
     output.text = text.into_bytes();
     Ok(())

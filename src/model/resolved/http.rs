@@ -160,9 +160,19 @@ impl<'a> HttpSecurity<'a> {
 
     /// Adds the JAAS configuration, which tells the server where its users are.
     pub fn add_users(&self, module: &str, files: &mut Files) {
+        self.add_login_module(module, "", files);
+    }
+
+    /// Like [`HttpSecurity::add_users`], for a server on Jetty, which reads the users once unless it is told otherwise.
+    pub(crate) fn add_reloaded_users(&self, version: &PlatformVersion, files: &mut Files) {
+        let options = if reloads_users(version) { " reloadInterval=\"10\"" } else { "" };
+        self.add_login_module(jetty_login(version), options, files);
+    }
+
+    fn add_login_module(&self, module: &str, options: &str, files: &mut Files) {
         if let Some(logins) = self.logins {
             let file = format!("/etc/cpgen/users/{}/{}/users", logins.secret, logins.users);
-            files.text("jaas.conf", format!("{REALM} {{\n  {module} required file=\"{file}\";\n}};\n"));
+            files.text("jaas.conf", format!("{REALM} {{\n  {module} required file=\"{file}\"{options};\n}};\n"));
         }
     }
 
@@ -206,6 +216,11 @@ impl<'a> HttpSecurity<'a> {
             instance.storage.mount("users", "/etc/cpgen/users", false, source);
         }
     }
+}
+
+/// True if Jetty can follow the users in a Secret. Jetty 9 watches the folder of the file, which the kubelet replaces with each change.
+pub(crate) fn reloads_users(version: &PlatformVersion) -> bool {
+    version.has_jetty12()
 }
 
 /// Returns the login module of Jetty, which all servers except Connect use.

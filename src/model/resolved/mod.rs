@@ -51,6 +51,7 @@ pub use endpoint::{Audience, Endpoint};
 pub use facts::{CONTROLLER_LISTENER, Controllers, Ensemble, Facts, Kafka, MIGRATION, Peers};
 pub use files::Files;
 pub use free_form::check_reference;
+pub(crate) use http::reloads_users;
 pub use http::{HttpSecurity, HttpServer, jetty_login};
 pub use instance::{Instance, InstancePlan, unless_set};
 pub use labels::{

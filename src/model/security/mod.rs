@@ -10,9 +10,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Values;
+use super::component::COMPONENTS;
 use super::component::{clusters, ksql};
 use super::part::format::{Count, SecretName};
 use super::part::http::HttpTls;
+use super::part::version::PlatformVersion;
+use super::resolved::reloads_users;
 pub(crate) use cert_manager::objects as cert_manager;
 pub(crate) use certificates::{Authority, Certificate, certificates};
 pub(crate) use check::check;
@@ -125,5 +128,20 @@ pub(crate) fn interfaces(values: &Values) -> Vec<Interface<'_>> {
         add("ksql", cluster, serves, own.tls.as_ref(), own.authentication.as_ref().map(users));
     }
     add("controlCenter", None, center.enabled, center.tls.as_ref(), center.authentication.as_ref().map(users));
+    all
+}
+
+/// Returns the components with HTTP users that may read them only at their start. ksqlDB reads them for each login.
+pub(crate) fn reading_users_once(values: &Values) -> Vec<&'static str> {
+    let reloads = |own: &Option<PlatformVersion>| reloads_users(own.as_ref().unwrap_or(&values.platform.version));
+    let component = |interface: &Interface| match interface.path[0] {
+        "ksql" => None,
+        "schemaRegistry" if reloads(&values.schema_registry.version) => None,
+        "restProxy" if reloads(&values.rest_proxy.version) => None,
+        key => Some(COMPONENTS.iter().find(|component| component.key == key)?.name),
+    };
+    let mut all: Vec<_> =
+        interfaces(values).iter().filter(|interface| interface.users.is_some()).filter_map(component).collect();
+    all.dedup();
     all
 }

@@ -20,7 +20,6 @@ use crate::model::part::version::{PlatformVersion, minor};
 use crate::model::part::workload::Rollout;
 use crate::model::resolved::{
     Context, DEPLOYMENT, Files, Handler, HttpSecurity, Instance, InstancePlan, Java, NamedPort, check_resources,
-    jetty_login,
 };
 use crate::model::section::Edition;
 
@@ -157,7 +156,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     config.properties("control-center.properties", &properties::server(context, own, kafka, next));
     instance.secrets.extend(properties::secrets(context));
     let http = HttpSecurity::new(&own.tls, &own.authentication);
-    http.add_users(jetty_login(&version), &mut config);
+    http.add_reloaded_users(&version, &mut config);
     http.serve(context, &section, properties::REST, &mut instance, findings);
     if own.authentication.as_ref().is_some_and(|users| users.clients.is_some()) {
         let path = ["controlCenter", "authentication", "clients"];

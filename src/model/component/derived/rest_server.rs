@@ -9,7 +9,7 @@ use crate::model::part::secret::SecretKey;
 use crate::model::part::workload::Workload;
 use crate::model::resolved::{
     Audience, Component, Context, DEPLOYMENT, Endpoint, Files, Handler, HttpSecurity, Instance, InstancePlan, Java,
-    Kafka, NamedPort, env_from_field, expose, jetty_login,
+    Kafka, NamedPort, env_from_field, expose,
 };
 
 /// A component that needs nothing but a Deployment with a REST interface.
@@ -70,7 +70,7 @@ impl RestServer<'_> {
         };
         refuse_derived(context, &plan, self.derived, findings);
         let mut files = (self.files)(context, kafka, workload);
-        self.http.add_users(jetty_login(&version), &mut files);
+        self.http.add_reloaded_users(&version, &mut files);
         let mut instance = Instance::new(context, &plan);
         self.http.serve(context, &plan.section, "", &mut instance, findings);
         instance.secrets.extend(self.secrets.iter().cloned());
