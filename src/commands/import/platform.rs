@@ -90,7 +90,13 @@ pub fn release(file: &Path, name: Option<&String>) -> Result<Release, Failure> {
         &mut Findings::default(),
     );
     let values = Side { tree, files: Default::default() };
-    Ok(Release { name: kept.release, objects: kept.objects, values, exposed: kept.exposed })
+    Ok(Release {
+        name: kept.release,
+        objects: kept.objects,
+        values,
+        exposed: kept.exposed,
+        properties: kept.properties,
+    })
 }
 
 fn options(args: &NewPlatform, cluster: Option<&String>) -> Result<Options, Failure> {

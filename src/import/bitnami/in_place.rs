@@ -1,6 +1,8 @@
 //! What a release keeps when it is taken over: names, PVCs, ids, listeners and passwords. The rest is converted as for a new
 //! platform.
 
+use std::collections::BTreeMap;
+
 use indexmap::IndexMap;
 use kafka_verdict::properties::read;
 use kube_verdict::pod::items;
@@ -8,6 +10,7 @@ use kube_verdict::source::{Finding, Findings, excerpt};
 use kube_verdict::text::Quantity;
 use serde_json::{Value, json};
 
+use super::appended;
 use super::live::{self, INSTANCE};
 use crate::import::engine::helm;
 use crate::import::platform::input::{Input, Object, refusal};
@@ -30,7 +33,9 @@ pub(crate) struct Kept {
     pub objects: Vec<Value>,
     /// The listeners whose addresses are not the names of the pods.
     pub exposed: Vec<String>,
-    /// The name of the Secret with the JAAS lines, and its content.
+    /// The properties of each StatefulSet, by its name. `None` for a value that only its pods know.
+    pub properties: BTreeMap<String, IndexMap<String, Option<String>>>,
+    /// The name of the Secret with the JAAS lines and other passwords, and its content.
     pub secret: String,
     pub passwords: Secret,
 }
@@ -40,6 +45,10 @@ struct Nodes<'a> {
     object: &'a Object,
     json: Value,
     properties: IndexMap<String, String>,
+    /// The properties whose values only the pods know.
+    hidden: Vec<String>,
+    /// The properties from a Secret that must stay in one.
+    confidential: Vec<(String, String)>,
 }
 
 fn refuse<T>(object: &Object, sentence: impl Into<String>, fix: &str) -> Result<T, Findings> {
@@ -56,7 +65,8 @@ pub(crate) fn in_place(input: &Input, options: &Options) -> Result<(Conversion, 
     let is_of_release = |one: &&&Object| one.label(INSTANCE).as_ref() == Some(&release.name);
     let has_pods =
         |set: &&&Object| live::container(set, "kafka").is_some() && set.spec.text("replicas").as_deref() != Some("0");
-    let sets: Vec<Nodes> = own.iter().filter(is_of_release).filter(has_pods).map(|set| Nodes::new(set, &own)).collect();
+    let sets = own.iter().filter(is_of_release).filter(has_pods).map(|set| Nodes::new(set, &own));
+    let sets: Vec<Nodes> = sets.collect::<Result<_, _>>()?;
     let Some(controllers) = sets.iter().find(|set| set.has_role("controller")) else {
         return refuse(
             &release,
@@ -75,15 +85,19 @@ pub(crate) fn in_place(input: &Input, options: &Options) -> Result<(Conversion, 
             .filter(|one| one.kind != "Secret")
             .map(|one| helm::json(&one.hit.tree))
             .collect(),
-        secret: format!("{}-jaas", c.name),
+        secret: live::secret_name(c),
         release: release.name.clone(),
         namespace,
         exposed: Vec::new(),
+        properties: sets.iter().map(|set| (set.object.name.clone(), set.all_properties())).collect(),
         passwords: Secret::default(),
     };
     for set in &sets {
         set.keep_names(c, controllers)?;
         set.keep_listeners(c, &source, &mut kept)?;
+        let confidential =
+            set.confidential.iter().map(|(name, value)| (appended::key(set.object, name), value.clone()));
+        kept.passwords.keys.extend(confidential);
     }
     c.note("`cpgen plan takeover` replaces the pods. Never apply these values to the release in another way");
     Ok((conversion, kept))
@@ -139,7 +153,12 @@ impl Source<'_> {
 }
 
 impl<'a> Nodes<'a> {
-    fn new(object: &'a Object, others: &[&Object]) -> Nodes<'a> {
+    fn new(object: &'a Object, others: &[&Object]) -> Result<Nodes<'a>, Findings> {
+        let appended = appended::secret_config(object, others.iter().copied())
+            .or_else(|sentence| refuse(object, sentence, &format!("{OBJECTS}, and that Secret")))?
+            .properties;
+        let confidential =
+            appended.iter().filter(|(name, value)| appended::is_confidential(name, value)).cloned().collect();
         let json = helm::json(&object.hit.tree);
         let volumes: Vec<&Value> = items(&json["spec"]["template"]["spec"], "volumes").collect();
         let is_mounted = |one: &&&Object| {
@@ -151,10 +170,25 @@ impl<'a> Nodes<'a> {
             .filter_map(|map| Some(helm::json(&map.hit.tree)["data"]["server.properties"].as_str()?.to_owned()));
         let entries = files.flat_map(|file| read(&file)).map(|entry| (entry.name, entry.value.trim_end().to_owned()));
         let variables = items(&json["spec"]["template"]["spec"], "containers").flat_map(|one| items(one, "env"));
-        let of_variables = variables.filter_map(|one| {
-            Some((property(one["name"].as_str()?.strip_prefix("KAFKA_CFG_")?), one["value"].as_str()?.to_owned()))
-        });
-        Nodes { object, properties: entries.chain(of_variables).collect(), json }
+        let mut properties: IndexMap<String, String> = entries.chain(appended).collect();
+        let mut hidden = Vec::new();
+        for variable in variables {
+            let Some(name) = variable["name"].as_str().and_then(|name| name.strip_prefix("KAFKA_CFG_")) else {
+                continue;
+            };
+            if let Some(value) = variable["value"].as_str() {
+                properties.insert(property(name), value.to_owned());
+            } else if variable["valueFrom"].is_object() {
+                hidden.push(property(name));
+            }
+        }
+        hidden.extend(appended::sets_rack(object, others.iter().copied()).then(|| "broker.rack".to_owned()));
+        Ok(Nodes { object, properties, hidden, confidential, json })
+    }
+
+    fn all_properties(&self) -> IndexMap<String, Option<String>> {
+        let known = self.properties.iter().map(|(name, value)| (name.clone(), Some(value.clone())));
+        known.chain(self.hidden.iter().map(|name| (name.clone(), None))).collect()
     }
 
     fn get(&self, property: &str) -> &str {

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use kube_verdict::source::{Finding, Findings, excerpt};
 
+use super::appended;
 use super::listeners::{self, Declared};
 use super::nodes::{self, Group};
 use crate::import::engine::report::Fate;
@@ -11,9 +12,13 @@ use crate::import::engine::{Hit, Writer, row, scheduling};
 use crate::import::platform::input::{Input, Object, choose, refusal};
 use crate::import::platform::properties::{self, Settings};
 use crate::import::platform::{Conversion, Options, Row, To, pod, security, version};
+use crate::values::Tree;
 
 pub(super) const INSTANCE: &str = "app.kubernetes.io/instance";
 const OWN: To = To::Drop("cpgen has its own");
+
+const RACK: &str = "the old pods ask the cloud for their rack. The new ones take the zone label of their node, which needs Kubernetes \
+                    1.35 and may be another name: set kafka.brokers.ID.rack to keep the racks";
 
 const KEPT_SERVICE: &str = "it stays, and leads to the new pods; name its address in kafka.brokers.ID.advertise";
 
@@ -157,7 +162,7 @@ fn others(c: &mut Conversion, one: &Object, is_own: bool) {
     }
 }
 
-/// Reads the properties of a StatefulSet: its ConfigMap, and its variables.
+/// Reads the properties of a StatefulSet: its ConfigMap, its Secret, and its variables.
 fn group(c: &mut Conversion, set: &Object, main: &Hit, objects: &[Object]) -> Result<Group, Findings> {
     let mut settings = Settings::default();
     let volumes = set.spec.part("template.spec.volumes").items();
@@ -167,6 +172,15 @@ fn group(c: &mut Conversion, set: &Object, main: &Hit, objects: &[Object]) -> Re
             settings.add_all(c, file);
             c.tell(&map.hit, Fate::Mapped("kafka.config and kafka.listeners".into()));
         }
+    }
+    match appended::secret_config(set, objects) {
+        Ok(secret) => add_secret_config(c, set, secret, &mut settings),
+        Err(sentence) => {
+            c.open(&set.hit.implied("secretConfig"), format!("{sentence}: they may turn on ACLs or keep data"))
+        }
+    }
+    if appended::sets_rack(set, objects) {
+        c.open(&set.hit.implied("brokerRackAwareness"), RACK);
     }
     nodes::read_variables(c, main, "env", &mut settings);
     if settings.value("listeners").is_none() {
@@ -181,6 +195,27 @@ fn group(c: &mut Conversion, set: &Object, main: &Hit, objects: &[Object]) -> Re
         is_controller: roles.contains("controller"),
         settings,
     })
+}
+
+fn add_secret_config(c: &mut Conversion, set: &Object, secret: appended::SecretConfig, settings: &mut Settings) {
+    let Some(hit) = secret.hit else { return };
+    for (name, mut value) in secret.properties {
+        let entry = hit.inside(&name, &hit.place, &Tree::empty_map(hit.place.clone()));
+        if appended::is_confidential(&name, &value) {
+            let (secret, key) = (secret_name(c), appended::key(set, &name));
+            if !c.options.is_in_place {
+                c.open(&entry, format!("put its value into the Secret `{secret}`, under the key `{}`", excerpt(&key)));
+            }
+            value = format!("${{secrets:{secret}:{key}}}");
+        }
+        settings.add(c, name, value, entry);
+    }
+    c.tell(&hit, Fate::Mapped("kafka.config, kafka.configFromSecrets and kafka.authorization".into()));
+}
+
+/// Returns the name of the Secret for the passwords of the release.
+pub(super) fn secret_name(c: &Conversion) -> String {
+    format!("{}-jaas", c.name)
 }
 
 fn stateful_set(c: &mut Conversion, spec: &Hit) {

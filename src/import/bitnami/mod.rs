@@ -1,6 +1,7 @@
 //! Bitnami's chart for Kafka: its values, before and after the rewrite in version 24, or its live objects.
 
 mod access;
+mod appended;
 mod generation;
 mod in_place;
 mod listeners;
