@@ -175,3 +175,87 @@ fn a_restore_refuses_what_would_not_be_the_backup() {
         assert!(message.contains("error[cannot-restore]") && message.contains(said), "{said}: {message}");
     }
 }
+
+#[test]
+fn a_backup_refuses_statefulsets_that_delete_their_pvcs() {
+    let patch = r#"patches=[{"target": {"kind": "StatefulSet"}, "merge": {"spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}}]"#;
+    assert!(refusal(&["backup", "--set-json", patch], &Folder::new()).contains("would delete its PVCs"));
+}
+
+#[test]
+fn the_pod_of_a_backup_is_replaced_when_its_node_dies() {
+    let folder = Folder::new();
+    stages(&folder, &["backup"]);
+    let read = |file: &str| folder.read(&format!("plan/01-backup/{file}"));
+    let job: Value = serde_yaml::from_str(&read("operations-backup/job.yaml")).unwrap();
+    assert!(job["spec"]["podFailurePolicy"].is_null() && job["spec"]["backoffLimit"] == 3);
+    assert_eq!(job["spec"]["template"]["spec"]["tolerations"][1]["tolerationSeconds"], 30);
+    assert!(read("README.md").contains("kubectl scale statefulset/orders-kafka -n streaming --replicas=3"));
+    let notes = backup(&[])["notes"].take();
+    assert!(read("operations-backup/configmap-live.yaml").contains(&format!("name: {}\n", notes.as_str().unwrap())));
+}
+
+/// Returns the snapshots with the hosts that the Job has found in the metadata log.
+fn measured(flags: &[&str], hosts: &[String]) -> Vec<Value> {
+    let mut all = snapshots(flags);
+    for said in all.iter_mut().filter_map(|object| object.pointer_mut("/metadata/annotations/cpgen.dev~1backup")) {
+        let mut description: Value = serde_json::from_str(said.as_str().unwrap()).unwrap();
+        description["hostsOnDisk"] = json!(hosts);
+        *said = description.to_string().into();
+    }
+    all
+}
+
+/// Returns the rules of the risks that a restore needs accepted.
+fn restore_risks(objects: &[Value], flags: &[&str]) -> Vec<String> {
+    let stage = stages(&saved(objects), &[&["restore", "saved.json"], flags].concat()).remove(0);
+    stage["risks"].as_array().unwrap().iter().map(|risk| risk["rule"].as_str().unwrap().to_owned()).collect()
+}
+
+#[test]
+fn a_restored_platform_cannot_dial_the_original_controllers() {
+    let hosts = |count, end: &str| -> Vec<String> {
+        (0..count).map(|ordinal| format!("orders-kraft-{ordinal}.orders-kraft-headless{end}")).collect()
+    };
+    let full = ".streaming.svc.cluster.local";
+    for (objects, set) in [
+        (measured(&[], &hosts(3, full)), "kraft.quorum=static"),
+        (measured(&["--set", "kraft.replicas=1"], &hosts(1, full)), "kraft.replicas=1"),
+        (snapshots(&["--set", "kraft.quorum=upgrade"]), "kraft.quorum=upgrade"),
+    ] {
+        assert!(
+            refusal(&["restore", "saved.json", "-n", "other", "--set", set], &saved(&objects)).contains("would dial")
+        );
+        assert!(restore_risks(&objects, &["--set", set]).is_empty());
+    }
+    assert!(restore_risks(&measured(&[], &hosts(3, full)), &["--set", "kraft.quorum=dynamic"]).is_empty());
+    for harmless in [Vec::new(), hosts(3, "")] {
+        assert!(restore_risks(&measured(&[], &harmless), &["-n", "other"]).is_empty());
+    }
+    assert_eq!(restore_risks(&snapshots(&[]), &["-n", "other"]), ["unknown-quorum"]);
+}
+
+#[test]
+fn a_restored_platform_cannot_delete_the_original_segments() {
+    let objects = measured(&[], &[]);
+    for section in ["kafka", "kafka.brokers.1"] {
+        let tiered = format!(
+            r#"{section}.config={{"remote.log.storage.system.enable": true, "remote.log.storage.manager.class.name": "a.Store"}}"#
+        );
+        let flags = ["--set-json", &tiered];
+        assert!(plan(&Folder::new(), &[&["backup"], &flags[..]].concat()).stderr.contains("warning[tiered-backup]"));
+        let elsewhere = [&["restore", "saved.json", "-n", "other"], &flags[..]].concat();
+        assert!(refusal(&elsewhere, &saved(&objects)).contains("would delete the original's segments"));
+        assert_eq!(restore_risks(&objects, &[&["--copy-snapshots"], &flags[..]].concat()), ["tiered-backup"]);
+        assert!(restore_risks(&objects, &flags).is_empty());
+    }
+}
+
+#[test]
+fn a_restore_repairs_racks_that_come_from_zones() {
+    for (from, names) in [("topologyLabel", "01-restore 02-rebalance 03-finish"), ("none", "01-restore 02-finish")] {
+        let flags = ["restore", "saved.json", "--kube-version", "1.35", "--set", &format!("kafka.rack.from={from}")];
+        let stages = stages(&saved(&snapshots(&[])), &flags);
+        assert_eq!(stages.iter().map(|stage| stage["folder"].as_str().unwrap()).collect::<Vec<_>>().join(" "), names);
+    }
+}

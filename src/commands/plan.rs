@@ -48,7 +48,9 @@ pub fn run(args: &Plan, output: &mut Output) -> Result<(), Failure> {
         }
         Plan::Takeover(args) => {
             let release = super::import::release(&args.objects, args.release.as_ref())?;
-            of_values(&args.plan, output, |new, request| plan::takeover(&release, new, request))
+            of_values(&args.plan, output, |new, request| {
+                plan::takeover(&release, new, &Request { accepted: &args.accept, ..*request })
+            })
         }
         Plan::Kraft(args) => {
             of_values(&args.plan, output, |old, request| plan::kraft(old, args.to.as_deref(), request))

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use indexmap::IndexMap;
 use serde::Serialize;
 
 /// What the Job of a stage does.
@@ -9,6 +10,8 @@ use serde::Serialize;
 pub(crate) enum Task {
     /// Waits until all nodes serve and all replicas are in sync.
     Health,
+    /// Like [`Task::Health`]. Then it compares the settings of the running brokers with those of their new pods.
+    Compare(Comparison),
     /// Waits until these listeners have no clients.
     Idle(Vec<String>),
     /// Prints what [`Task::Balance`] would move.
@@ -25,6 +28,32 @@ pub(crate) enum Task {
     Backup(Option<String>),
     /// A step in the failover of the mirror with this name.
     Mirror(String, MirrorStep),
+}
+
+/// What the Job of a takeover compares. The program gets it as JSON.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Comparison {
+    pub groups: Vec<BrokerSettings>,
+    /// The names of the risks with which the Job passes.
+    pub accepted: Vec<String>,
+}
+
+/// Brokers that have the same settings.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub(crate) struct BrokerSettings {
+    pub brokers: Vec<u32>,
+    pub settings: Vec<Setting>,
+}
+
+/// A setting of a node, before and after a takeover. An empty value is unset.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub(crate) struct Setting {
+    /// The name of the risk if it changes.
+    pub risk: &'static str,
+    /// The properties that can set it, each with the factor of its unit. The first one with a value counts.
+    pub properties: IndexMap<String, u64>,
+    pub old: String,
+    pub wanted: String,
 }
 
 /// What a Job does for a mirror. The program gets it as JSON.
@@ -61,6 +90,7 @@ impl Task {
     pub fn name(&self) -> &'static str {
         match self {
             Task::Health => "health",
+            Task::Compare(_) => "compare",
             Task::Idle(_) => "idle",
             Task::DryRun => "dry-run",
             Task::Balance => "balance",

@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 
 use super::edge::Transition;
 use super::format::{Action, Edge, FORMAT, Plan, Risk, Rollback, Stage};
-use super::step::{Back, Step, Way};
+use super::step::{Actions, Back, Step, Way};
 use super::{Folder, Request, Side, UNPLANNABLE, Written, actions, edit, file_key, only};
 use crate::check::Checked;
 use crate::manifest::Object;
@@ -49,6 +49,10 @@ pub(super) struct Draft<'a> {
     pub now: Rc<State>,
     pub target: Rc<State>,
     start: Rc<State>,
+    /// The name and the page of the start's folder.
+    start_step: Step,
+    /// The objects of another program that the cluster has at the start.
+    foreign: Vec<Value>,
     stages: Vec<Drafted>,
     pub warnings: Findings,
 }
@@ -96,11 +100,14 @@ impl<'a> Draft<'a> {
         let mut warnings = Findings::default();
         let target = Rc::new(State::of(new.clone(), PLAIN, request, &mut warnings)?);
         let start = Rc::new(State::of(old.clone(), PLAIN, request, &mut Findings::default())?);
-        Ok(Draft { request, style, now: start.clone(), target, start, stages: Vec::new(), warnings })
+        let start_step = Step::new("current", "", "The platform before the first stage. It is here for rollbacks.");
+        let (now, foreign, stages) = (start.clone(), Vec::new(), Vec::new());
+        Ok(Draft { request, style, now, target, start, start_step, foreign, stages, warnings })
     }
 
-    /// Lets the plan begin in a cluster that has none of the objects.
-    pub fn start_empty(&mut self) {
+    /// Lets the plan begin in a cluster that has only `foreign` objects. `step` names and describes the empty folder of the start.
+    pub fn start_from(&mut self, foreign: Vec<Value>, step: Step) {
+        (self.foreign, self.start_step) = (foreign, step);
         let State { side, values, platform, checked } = &*self.start;
         let (side, values, platform) = (side.clone(), values.clone(), platform.clone());
         self.start = Rc::new(State { side, values, platform, checked: checked.clone().only(|_| false) });
@@ -194,9 +201,9 @@ impl<'a> Draft<'a> {
         if self.style == Style::Change {
             self.end_at_target();
         }
-        let about_start = "The platform before the first stage. It is here for rollbacks.".to_owned();
+        let about_start = self.start_step.about.clone();
         let (side, checked) = (self.start.side.clone(), self.start.checked.clone());
-        let start = self.folder_name(0, &Step::new("current", "", ""));
+        let start = self.folder_name(0, &self.start_step);
         let mut folders =
             IndexMap::from([(start.clone(), Folder { side, checked, about: about_start, then: String::new() })]);
         let drafted = std::mem::take(&mut self.stages);
@@ -206,10 +213,29 @@ impl<'a> Draft<'a> {
         let mut before = (start.clone(), self.start.clone());
         for (Drafted { step, state, checked }, (_, name)) in drafted.into_iter().zip(&names) {
             let Step { title, about, then, task, rechecks, handles, needs_of_clients, back, .. } = step;
+            let Step { actions, restarts, risks, .. } = step;
             folders.insert(name.clone(), Folder { side: state.side.clone(), checked, about, then });
             let is_last = stages.len() + 1 == names.len();
-            let mut edge =
-                self.transition(&folders, &before.0, name).edge(name, is_last, &handles, self.request.accepted)?;
+            let transition = self.transition(&folders, &before.0, name);
+            let mut edge = match actions {
+                Actions::Derived { before, after } => {
+                    let edge = transition.edge(name, is_last, &handles, self.request.accepted)?;
+                    Edge { actions: [before, edge.actions, after].concat(), ..edge }
+                }
+                Actions::Listed(list) => {
+                    let risk = |risk: &kube_verdict::diff::Risk| Risk {
+                        rule: risk.rule.to_owned(),
+                        object: super::of_id(&risk.object),
+                        sentence: risk.sentence.clone(),
+                        handled: handles(risk),
+                    };
+                    let (actions, risks) =
+                        (list(name, transition.objects), transition.diff.risks.iter().map(risk).collect());
+                    Edge { folder: name.clone(), actions, restarts: Vec::new(), risks }
+                }
+            };
+            edge.restarts.extend(restarts);
+            edge.risks.extend(risks);
             edge.risks.extend(needs_of_clients.map(|sentence| Risk {
                 rule: "client-login".to_owned(),
                 object: format!("platform/{}", state.platform.name),
@@ -252,10 +278,11 @@ impl<'a> Draft<'a> {
     }
 
     fn transition<'f>(&self, folders: &'f IndexMap<String, Folder>, from: &str, to: &str) -> Transition<'f> {
+        let foreign = self.foreign.iter().filter(|_| folders.get_index_of(from) == Some(0)).cloned();
         let [from, to] = [from, to].map(|name| folders[name].checked.objects());
         let namespace = self.target.platform.namespace.as_deref().unwrap_or("default");
         Transition::new(
-            from.iter().map(|object| object.value.clone()),
+            from.iter().map(|object| object.value.clone()).chain(foreign),
             to,
             namespace,
             self.target.platform.kubernetes_minor,
@@ -281,6 +308,7 @@ impl<'a> Draft<'a> {
                 });
             }
             Back::Replan(reason) => return Ok(replan(reason)),
+            Back::ByHand(note) => return Ok(Rollback::Replan { note }),
             Back::Needless(reason) => return Ok(Rollback::Stays { note: reason.to_owned() }),
             Back::Never(reason) => return Ok(Rollback::None { note: reason.to_owned() }),
         };
@@ -312,7 +340,7 @@ impl<'a> Draft<'a> {
 }
 
 /// Returns the id of a plan with these folders.
-pub(super) fn checksum(folders: &IndexMap<String, Folder>) -> String {
+fn checksum(folders: &IndexMap<String, Folder>) -> String {
     let mut sum = Sha256::new();
     folders.values().flat_map(|folder| folder.checked.objects()).for_each(|one| sum.update(one.value.to_string()));
     format!("{:.16x}", sum.finalize())

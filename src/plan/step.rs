@@ -3,6 +3,8 @@
 use kube_verdict::diff::Risk;
 
 use super::Side;
+use super::format::{self, Action, Restart};
+use crate::manifest::Object;
 use crate::model::task::Task;
 
 pub(super) struct Step {
@@ -25,8 +27,22 @@ pub(super) struct Step {
     pub handles: fn(&Risk) -> bool,
     /// What the user has to do for their own clients first. It becomes the risk `client-login`.
     pub needs_of_clients: Option<String>,
+    pub actions: Actions,
+    /// Restarts and risks that the manifests do not show.
+    pub restarts: Vec<Restart>,
+    pub risks: Vec<format::Risk>,
     pub back: Back,
 }
+
+/// What a stage does in the cluster.
+pub(super) enum Actions {
+    /// What its diff asks for, between further actions.
+    Derived { before: Vec<Action>, after: Vec<Action> },
+    /// Only these, for the name and the objects of its folder.
+    Listed(Box<ListActions>),
+}
+
+type ListActions = dyn Fn(&str, &[Object]) -> Vec<Action>;
 
 impl Step {
     pub fn new(name: &'static str, title: &'static str, about: impl Into<String>) -> Step {
@@ -41,6 +57,9 @@ impl Step {
             is_kept: false,
             handles: |_| false,
             needs_of_clients: None,
+            actions: Actions::Derived { before: Vec::new(), after: Vec::new() },
+            restarts: Vec::new(),
+            risks: Vec::new(),
             back: Back::Edges(Way::default()),
         }
     }
@@ -54,6 +73,8 @@ pub(super) enum Back {
     IfSafe,
     /// A new plan, for this reason.
     Replan(&'static str),
+    /// Steps outside cpgen, which this text names.
+    ByHand(String),
     /// The stage cannot be undone, but it takes no option away.
     Needless(&'static str),
     /// There is none, for this reason.

@@ -17,6 +17,7 @@ const PAGES: &[&str] = &[
     include_str!("users.md"),
     include_str!("connectors.md"),
     include_str!("recovery.md"),
+    include_str!("backup.md"),
     include_str!("schemas.md"),
     include_str!("teams.md"),
     include_str!("security.md"),

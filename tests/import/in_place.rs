@@ -163,3 +163,93 @@ fn the_plan_refuses_values_that_are_not_the_release() {
         assert!(run.code == 2 && run.stderr.contains(message), "{new}: {}", run.stderr);
     }
 }
+
+/// Returns the release with properties in the chart's `secretConfig`. Its Secret is the last object.
+fn with_secret_config(properties: &str) -> Vec<Value> {
+    let volume = r#""volumes":[{"name":"kafka-secret-config","secret":{"secretName":"more"}},"#;
+    let mut objects = replaced(&release(), &[(r#""volumes":["#, volume)]);
+    let metadata = json!({ "name": "more", "namespace": "shop" });
+    objects.push(json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": { "server-secret.properties": properties } }));
+    objects
+}
+
+/// Plans the takeover, and returns the open risks of its first stage and what its Job reads.
+fn first_stage(folder: &Folder, flags: &[&str]) -> (Vec<String>, Value) {
+    let run = folder.run(&[&["plan", "takeover", "release.json"], flags].concat());
+    assert_eq!(run.code, 0, "{}", run.stderr);
+    let plan: Value = serde_json::from_str(&folder.read("plan/plan.json")).unwrap();
+    let open = plan["stages"][0]["risks"].as_array().unwrap().iter().filter(|risk| risk["handled"] == false);
+    let config: Value =
+        serde_yaml::from_str(&folder.read("plan/01-take-over/operations-compare/configmap.yaml")).unwrap();
+    (
+        open.map(|risk| format!("{}: {}", risk["rule"].as_str().unwrap(), risk["sentence"].as_str().unwrap()))
+            .collect(),
+        serde_json::from_str(config["data"]["operation.json"].as_str().unwrap()).unwrap(),
+    )
+}
+
+#[test]
+fn properties_in_a_secret_are_kept() {
+    let objects = with_secret_config(
+        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\n\
+         super.users=User:inter_broker_user;User:controller_user\nlog.retention.hours=-1\nrsm.config.key=barley\n",
+    );
+    let (folder, run) = import(&objects);
+    assert_eq!(run.code, 0, "{}", run.stderr);
+    let rendered = folder.run(&["render"]).stdout;
+    assert!(rendered.contains("log.retention.hours=-1") && rendered.contains("StandardAuthorizer"));
+    assert_eq!(first_stage(&folder, &[]).0, [""; 0]);
+    assert!(
+        folder.read("secrets/mill-jaas.yaml").contains("barley")
+            && rendered.contains("mill-kafka-controller.rsm.config.key")
+    );
+    let plan: String =
+        folder.files().iter().filter(|file| file.starts_with("plan/")).map(|file| folder.read(file)).collect();
+    assert!([run.stdout, run.stderr, plan].iter().all(|text| !text.contains("barley")));
+
+    let (folder, run) = import(&objects[..objects.len() - 1]);
+    assert!(run.code == 2 && run.stderr.contains("Secret `more`, which is not in the input"), "{}", run.stderr);
+    let run = folder.run(&["import", "bitnami", "release.json"]);
+    assert!(run.code == 0 && run.stderr.contains("they may turn on ACLs"), "{}", run.stderr);
+}
+
+#[test]
+fn each_changed_setting_is_a_risk() {
+    let (folder, _) =
+        import(&with_secret_config("log.retention.hours=-1\ndelete.topic.enable=false\nmin.insync.replicas=2\n"));
+    let config = r"kafka.config.log\.retention\.minutes=1,kafka.config.delete\.topic\.enable=true,kafka.config.min\.insync\.replicas=1";
+    let (risks, job) = first_stage(&folder, &["--set", config, "--accept", "changed-security"]);
+    assert_eq!(
+        risks,
+        [
+            "changed-durability: `min.insync.replicas` is `2` in the release, and will be `1`",
+            "changed-retention: `log.retention.ms` is `-1` in the release, and will be `60000`",
+            "changed-security: `delete.topic.enable` is `false` in the release, and will be `true`",
+        ]
+    );
+    assert_eq!((&job["takeover"][0]["brokers"], &job["accepted"]), (&json!([0, 1, 2]), &json!(["changed-security"])));
+}
+
+#[test]
+fn racks_from_the_cloud_are_not_lost_in_silence() {
+    let script = r#""initContainers":[{"name":"prepare-config","args":["set broker.rack $zone"]}],"containers":["#;
+    let (folder, run) = import(&replaced(&release(), &[(r#""containers":["#, script)]));
+    assert!(run.stderr.contains("ask the cloud for their rack"), "{}", run.stderr);
+    let (risks, _) = first_stage(&folder, &["--kube-version", "1.34"]);
+    assert_eq!(risks, ["changed-durability: `broker.rack` is set in the release, and will be unset"]);
+}
+
+#[test]
+fn the_budget_of_the_chart_is_replaced() {
+    let pairs =
+        [(r#""name":"mill-kafka-broker""#, r#""name":"mill-kafka-controller""#), ("maxUnavailable", "minAvailable")];
+    let (folder, _) = import(&replaced(&release(), &pairs));
+    first_stage(&folder, &[]);
+    let plan: Value = serde_json::from_str(&folder.read("plan/plan.json")).unwrap();
+    let actions = plan["stages"][0]["actions"].as_array().unwrap();
+    assert_eq!(
+        actions[2],
+        json!({ "action": "delete", "objects": ["poddisruptionbudget.policy/mill-kafka-controller"] })
+    );
+    assert_eq!(actions[3]["action"], "apply");
+}

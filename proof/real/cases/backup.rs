@@ -59,6 +59,28 @@ fn delete(cluster: &Cluster, platform: &Platform) -> Result<()> {
     cluster.shell(cluster.folder(), &script).map(drop)
 }
 
+/// The node of the Job loses its network while Kafka is down. Another pod starts Kafka, and makes the backup.
+fn cut_off_the_job(cluster: &Cluster, platform: &Platform, backup: &str) -> Result<()> {
+    let (victim, others) = cluster.nodes.split_last().context("no node")?;
+    let others: Vec<&str> = others.iter().map(|node| node.name.as_str()).collect();
+    cluster.ask(&[&["cordon"], &others[..]].concat())?;
+    let applier = Applier::start(cluster, &[backup])?;
+    let is_down = [
+        "wait",
+        "statefulset/orders-kafka",
+        "--for=jsonpath={.spec.replicas}=0",
+        "--timeout=5m",
+        "-n",
+        &platform.namespace,
+    ];
+    cluster.ask(&is_down)?;
+    victim.connect(false)?;
+    cluster.ask(&[&["uncordon"], &others[..]].concat())?;
+    let verdict = applier.ends(0, &["has 3 snapshots"]);
+    victim.connect(true)?;
+    verdict.and_then(|_| cluster.wait_for_nodes(cluster.nodes.len()))
+}
+
 /// A restore fails after its first PVC, and its second run is killed. The third one keeps what is there, and creates the rest.
 fn kill_and_continue(cluster: &Cluster, platform: &Platform, restore: &str) -> Result<()> {
     let kubectl = |arguments: &[&str]| cluster.ask(&[arguments, &["-n", &platform.namespace]].concat());
@@ -132,6 +154,7 @@ fn back_up_and_restore(
         during.reason
     );
     fs::write(cluster.folder().join("snapshots.yaml"), cluster.ask(&get)?)?;
+    cut_off_the_job(cluster, platform, &backup)?;
 
     let restore = plan(cluster, platform, "restore", &["restore", "snapshots.yaml"])?;
     Applier::start(cluster, &[&restore])?.ends(1, &["a restore overwrites nothing"])?;

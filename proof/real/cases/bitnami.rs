@@ -26,6 +26,31 @@ cpgen import bitnami release.yaml --in-place > values.yaml
 kubectl apply -f secrets
 cpgen plan takeover release.yaml -f values.yaml --set kafka.minReadySeconds=3";
 
+/// Returns the release with ACLs and endless retention in `secretConfig`, a budget that has cpgen's name, and a script that sets what no
+/// file shows.
+fn with_surprises(release: &str) -> String {
+    let objects = "
+  - apiVersion: v1
+    kind: Secret
+    metadata: { name: mill-secret-configuration, namespace: shop, labels: *release }
+    stringData:
+      server-secret.properties: |
+        log.retention.hours=-1
+        authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+        super.users=User:inter_broker_user;User:controller_user;User:miller;User:baker
+  - apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: { name: mill-kafka-controller, namespace: shop, labels: *release }
+    spec: { minAvailable: 2, selector: { matchLabels: *nodes } }
+";
+    let append =
+        "cat /more/server-secret.properties - <<<offsets.retention.minutes=20160 >>/tmp/server.properties; for id in";
+    let volume =
+        "volumes:\n            - { name: kafka-secret-config, secret: { secretName: mill-secret-configuration } }";
+    let mount = "volumeMounts:\n                - { name: kafka-secret-config, mountPath: /more }";
+    release.replace("for id in", append).replace("volumes:", volume).replace("volumeMounts:", mount) + objects
+}
+
 fn login(mechanism: &str, module: &str, user: &str, password: &str) -> String {
     let line = jaas(&format!("org.apache.kafka.common.security.{module} required"), user, password);
     format!("security.protocol=SASL_PLAINTEXT\nsasl.mechanism={mechanism}\nsasl.jaas.config={line}\n")
@@ -33,8 +58,10 @@ fn login(mechanism: &str, module: &str, user: &str, password: &str) -> String {
 
 fn in_place(stand: &mut Stand) -> Result<String> {
     stand.clear()?;
-    let (folder, release) = (stand.cluster.folder().join("bitnami"), project("proof/real/release/bitnami.yaml"));
+    let folder = stand.cluster.folder().join("bitnami");
     fs::create_dir_all(&folder)?;
+    let release = folder.join("chart.yaml").display().to_string();
+    fs::write(&release, with_surprises(&fs::read_to_string(project("proof/real/release/bitnami.yaml"))?))?;
     let platform = Platform::of_values(&folder.join("values.yaml"), "mill", "shop");
     make_namespace(&stand.cluster, "shop", &[])?;
     stand.changed_to(platform.clone());
@@ -53,6 +80,9 @@ fn in_place(stand: &mut Stand) -> Result<String> {
     let producer = client.produce(TOPIC, None, Some(20), PATIENT)?;
 
     cluster.shell(&folder, STEPS)?;
+    Applier::start(cluster, &["bitnami/plan"])?
+        .ends(1, &["risk[changed-retention]: offsets.retention.minutes is `20160`", "--accept changed-retention`"])?;
+    cluster.shell(&folder, &format!("{} --accept changed-retention", STEPS.lines().last().unwrap_or_default()))?;
     // The run is killed, and the chart's StatefulSet comes back, as after `helm upgrade`. The plan notices that.
     Applier::start(cluster, &["bitnami/plan"])?.says(&["taking over", "1 of 3 replaced"])?;
     cluster.ask(&["delete", "statefulset/mill-kafka-controller", "-n", "shop", "--cascade=orphan"])?;
@@ -71,6 +101,11 @@ fn in_place(stand: &mut Stand) -> Result<String> {
     let figures = intact(&client, TOPIC, vec![producer])?.1;
     let client = client.with(&login("SCRAM-SHA-512", "scram.ScramLoginModule", "baker", "rye"))?;
     ensure!(client.tool("kafka-topics", &["--list"])?.contains(TOPIC), "the SCRAM user sees no topic");
+    let config = client.tool("kafka-configs", &["--describe", "--all", "--broker", "0"])?;
+    ensure!(
+        config.contains("log.retention.hours=-1") && config.contains("StandardAuthorizer"),
+        "secretConfig is lost: {config}"
+    );
     let meta = "cat /var/lib/kafka/data/data/meta.properties; id -u";
     let said = cluster.ask(&["exec", "-n", "shop", "mill-kafka-controller-2", "--", "bash", "-c", meta])?;
     ensure!(

@@ -107,6 +107,11 @@ impl Node {
         self.process = None;
     }
 
+    /// Pulls or plugs its network cable. Its processes go on.
+    pub fn connect(&self, is_connected: bool) -> Result<()> {
+        shell(&format!("ip link set cpgen{} {}", self.index, if is_connected { "up" } else { "down" })).map(drop)
+    }
+
     /// Returns the folder of its disks.
     pub fn disks(&self) -> PathBuf {
         self.folder.join("disks")

@@ -1,5 +1,7 @@
 //! A platform is made from the VolumeSnapshots of a backup.
 
+mod isolation;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use kube_verdict::source::{Finding, Findings, excerpt};
@@ -8,12 +10,13 @@ use serde_json::{Value, json};
 
 use super::draft::{Draft, State, Style};
 use super::format::{Action, RESTORED_FROM};
-use super::step::{Back, Step};
+use super::step::{Actions, Back, Step};
 use super::{Request, Side, Written, backup, only};
 use crate::manifest::json::text;
 use crate::model::cluster_id;
-use crate::model::component::operations::{BACKUP, BACKUP_OF, Backup};
+use crate::model::component::operations::{self, BACKUP, BACKUP_OF, Backup};
 use crate::model::part::version::PlatformVersion;
+use crate::model::task::Task;
 
 const RULE: &str = "cannot-restore";
 const GROUP: &str = "snapshot.storage.k8s.io";
@@ -35,24 +38,50 @@ fn refuse<T>(sentence: impl Into<String>, fix: impl Into<String>) -> Result<T, F
 const ABOUT: &str = "The PVCs are created from the snapshots, and none of them may exist. Then the platform starts: a node whose volume \
                      has come back empty refuses to. **Its connectors continue from the offsets in the backup.**";
 
+const AGAIN: &str = "The snapshots stay as they are. To begin again, delete the restored platform with the PVCs that this stage has made.";
+
+const ZONES: &str = "A restored volume can be in another zone than before, and the rack of its broker follows. A Job moves the replicas \
+                     that now share a zone, and evens out the brokers. Kafka serves meanwhile.";
+
 pub(crate) fn restore(snapshots: &Snapshots, side: &Side, request: &Request) -> Result<Written, Findings> {
     let mut draft = Draft::new(side, side, request, Style::Change)?;
     backup::check(&draft)?;
     let (_, target, mut careful) = draft.sides();
     let (name, set) = choose(snapshots, &target.platform.name)?;
-    check_platform(&draft, &description(&set)?)?;
-    let action = action(snapshots, &set, &target)?;
+    let description = description(&set)?;
+    check_platform(&draft, &description)?;
+    let origin = set.values().next().map_or("", |snapshot| text(snapshot, "/metadata/namespace"));
+    let risks = isolation::check(&mut draft, &description, origin, snapshots.are_copied)?;
+    let actions = Actions::Derived { before: vec![action(snapshots, &set, &target)?], after: Vec::new() };
 
-    draft.start_empty();
+    draft.start_from(
+        Vec::new(),
+        Step::new("current", "", "The namespace before the restore. It has none of the objects."),
+    );
     if !target.platform.metadata.has_zookeeper() {
         careful.set(&["kafka", "formatDisks"], false);
     }
-    let back = Back::Needless("The snapshots stay as they are. To begin again, delete the platform with its PVCs.");
-    draft.push(Step { back, ..Step::new("restore", "Create the PVCs, and start", ABOUT) }, careful)?;
+    let back = Back::Needless(AGAIN);
+    draft.push(
+        Step { actions, risks, back, ..Step::new("restore", "Create the PVCs, and start", ABOUT) },
+        careful.clone(),
+    )?;
+    if may_change_racks(&target) {
+        let step = Step::new("rebalance", "Spread the replicas over the zones", ZONES);
+        let back = Back::Needless("Finished moves stay.");
+        careful.set(&["kafka", "rebalance", "enabled"], false);
+        draft.push(Step { task: Some(Task::Balance), back, ..step }, careful)?;
+    }
     let about = format!("It restores the backup {name}. Create the namespace and the Secrets of the platform first.");
-    let mut written = draft.finish("Restore the platform", &about)?;
-    written.plan.stages[0].edge.actions.insert(0, action);
-    Ok(written)
+    draft.finish("Restore the platform", &about)
+}
+
+/// True if brokers take their rack from wherever their new volumes are, and a Job of cpgen can repair the replicas.
+fn may_change_racks(State { values, platform, .. }: &State) -> bool {
+    values.kafka.reads_zone_label(platform.kubernetes_minor)
+        && platform.cluster.brokers().filter(|broker| broker.rack.is_none()).count() > 2
+        && operations::runs_on(values.kafka.version.as_ref().unwrap_or(&values.platform.version))
+        && !values.is_self_balancing()
 }
 
 /// Returns the name of the backup, and its snapshots by the name of their PVC.
@@ -150,20 +179,12 @@ fn check_platform(draft: &Draft, backup: &Backup) -> Result<(), Findings> {
             "restore with the nodes, disks and components that the platform had".into(),
         );
     }
-    if own.voters.is_empty() != backup.voters.is_empty() {
+    // Values with a dynamic quorum also fit one that has become dynamic without them.
+    let is_dynamic_on_disk = !backup.hosts_on_disk.as_ref().unwrap_or(&backup.voters).is_empty();
+    let fits = if own.voters.is_empty() { backup.voters.is_empty() } else { is_dynamic_on_disk };
+    if !fits {
         let sentence = "the backup has the other kind of quorum".to_owned();
         return refuse(&["kraft", "quorum"], sentence, "restore with the one that the platform had".into());
-    }
-    if backup.voters.len() > 1 && own.voters != backup.voters {
-        let sentence = format!(
-            "a dynamic quorum keeps its hosts on disk, so the controllers would dial {}",
-            excerpt(&backup.voters[0])
-        );
-        return refuse(
-            &["namespace"],
-            sentence,
-            "restore into a namespace of that name, if need be in another cluster".into(),
-        );
     }
     Ok(())
 }

@@ -1,24 +1,26 @@
-//! A release of another chart becomes a platform, with its PVCs and addresses. It has no values to edit, so this plan has
-//! no [`super::draft::Draft`].
+//! A release of another chart becomes a platform, with its PVCs and addresses.
 
-use std::rc::Rc;
+mod settings;
+
+use std::collections::BTreeMap;
 
 use indexmap::IndexMap;
 use kube_verdict::pod::items;
 use kube_verdict::source::{Finding, Findings};
 use serde_json::{Value, json};
 
-use super::draft::{Draft, State, Style, checksum};
-use super::edge::{Transition, name_of, of_id};
-use super::format::{Action, Edge, FORMAT, Plan, Restart, Risk, Rollback, Stage, revision};
+use super::draft::{Draft, PLAIN, State, Style};
+use super::edge::name_of;
+use super::format::{Action, Restart, revision};
 use super::kind::listeners::serves;
 use super::page::in_namespace;
-use super::{Folder, Request, Side, UNPLANNABLE, Written, actions, edit, only};
+use super::step::{Actions, Back, Step};
+use super::{Request, Side, UNPLANNABLE, Written, actions, only};
 use crate::manifest::Object;
 use crate::model::part::listener::Listener;
-use crate::model::task::{Planned, Task};
+use crate::model::task::Task;
 
-const FOLDERS: [&str; 3] = ["00-release", "01-take-over", "02-finish"];
+const BUDGET: &str = "poddisruptionbudget.";
 
 /// What runs.
 pub(crate) struct Release {
@@ -30,13 +32,30 @@ pub(crate) struct Release {
     pub values: Side,
     /// The listeners whose addresses the pods find at their start.
     pub exposed: Vec<String>,
+    /// The properties of each StatefulSet, by its name. `None` for a value that only its pods know.
+    pub properties: BTreeMap<String, IndexMap<String, Option<String>>>,
 }
 
+const START: &str = "The release before the first stage. Its manifests are Helm's, so this folder has none.";
+
+const REPLACE: &str = "A Job checks that all replicas are in sync, and that the new pods will get the security, retention and durability \
+                       with which the brokers run. Then one pod after another is replaced, each when the one before has caught up. \
+                       A node that does not find its `meta.properties` refuses to start.";
+
 pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Result<Written, Findings> {
-    let draft = Draft::new(&release.values, new, request, Style::Change)?;
+    let mut draft = Draft::new(&release.values, new, request, Style::Change)?;
     check_identity(&draft, release)?;
     check_access(&draft, release)?;
-    let target = Rc::clone(&draft.target);
+    draft.start_from(release.objects.clone(), Step::new("release", "", START));
+    let target = draft.target.clone();
+    let here = in_namespace(target.platform.namespace.as_deref());
+    let sets: Vec<&str> = target.platform.cluster.pools.iter().map(|pool| pool.stateful_set.as_str()).collect();
+    let back = format!(
+        "Run `kubectl delete statefulset{here} {} --cascade=orphan`, and then `helm upgrade` with the chart and the values of the \
+         release. It replaces the new pods one at a time.",
+        sets.join(" ")
+    );
+
     let mut careful = new.clone();
     careful.set(&["kafka", "formatDisks"], false);
     // The old pods lack the label by which a NetworkPolicy knows the platform.
@@ -45,71 +64,30 @@ pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Resu
         careful.set(&[section, "rollout", "strategy"], "OnDelete");
         careful.set(&[section, "networkPolicy", "enabled"], false);
     }
-    let planned = Planned { stage: "take-over", task: Some(&Task::Health) };
-    let middle = State::of(careful, planned, request, &mut Findings::default())?;
-    let namespace = target.platform.namespace.clone();
-    let here = in_namespace(namespace.as_deref());
-    let transition = |old: Vec<Value>, new| {
-        Transition::new(
-            old.into_iter(),
-            new,
-            namespace.as_deref().unwrap_or("default"),
-            target.platform.kubernetes_minor,
-        )
-    };
-    let first = take_over(release, &middle, &transition(release.objects.clone(), middle.checked.objects()));
-    let rendered = middle.checked.objects().iter().map(|object| object.value.clone()).collect();
-    let mut last =
-        transition(rendered, target.checked.objects()).edge(FOLDERS[2], true, &|_| false, request.accepted)?;
-    let (shared, left) = overlap(release, target.checked.objects());
-    let earlier = overlap(release, middle.checked.objects()).0;
-    let objects = shared.into_iter().filter(|name| !earlier.contains(name)).collect();
-    last.actions.insert(0, Action::TakeOver { objects, revisions: Default::default() });
-    // A pod with two disruption budgets cannot be evicted, and the old policies close the ports of agents.
-    let is_in_the_way = |name: &String| name.starts_with("poddisruptionbudget.") || name.starts_with("networkpolicy.");
-    last.actions.push(Action::Delete { objects: left.into_iter().filter(is_in_the_way).collect() });
+    let middle = State::of(careful.clone(), PLAIN, request, &mut Findings::default())?;
+    let taken_first = overlap(release, middle.checked.objects()).0;
+    let step = replace_pods(release, &middle, taken_first.clone(), request);
+    draft.push(Step { back: Back::ByHand(back.clone()), ..step }, careful)?;
 
-    let sets: Vec<&str> = middle.platform.cluster.pools.iter().map(|pool| pool.stateful_set.as_str()).collect();
-    let back = format!(
-        "Run `kubectl delete statefulset{here} {} --cascade=orphan`, and then `helm upgrade` with the chart and the values of the \
-         release. It replaces the new pods one at a time.",
-        sets.join(" ")
+    let (shared, left) = overlap(release, target.checked.objects());
+    let before = adopt(shared.into_iter().filter(|name| !taken_first.contains(name)).collect(), BTreeMap::new());
+    // A pod with two disruption budgets cannot be evicted, and the old policies close the ports of agents.
+    let is_in_the_way = |name: &String| name.starts_with(BUDGET) || name.starts_with("networkpolicy.");
+    let after = vec![Action::Delete { objects: left.into_iter().filter(is_in_the_way).collect() }];
+    let about = format!(
+        "The StatefulSets get rolling updates, and the NetworkPolicies and the disruption budget are cpgen's. **Then make Helm \
+         forget the release**, because `helm uninstall` would delete the brokers: `kubectl delete secret{here} -l owner=helm,name={}`",
+        release.name
     );
-    let abouts = [
-        "The release before the first stage. Its manifests are Helm's, so this folder has none.".to_owned(),
-        "A Job checks that all replicas are in sync. Then one pod after another is replaced, each when the one before has caught up. \
-         A node that does not find its `meta.properties` refuses to start."
-            .to_owned(),
-        format!(
-            "The StatefulSets get rolling updates, and the NetworkPolicies and the disruption budget are cpgen's. **Then make Helm \
-             forget the release**, because `helm uninstall` would delete the brokers: `kubectl delete secret{here} -l owner=helm,name={}`",
-            release.name
-        ),
-    ];
-    let overlay = |old: &Side, new: &Side| edit::overlay(&old.tree.to_json(), &new.tree.to_json()).unwrap_or_default();
-    let stage = |title: &str, about: &String, values, edge| Stage {
-        title: title.to_owned(),
-        about: about.clone(),
-        values,
-        moves_data: false,
-        is_drill: false,
-        edge,
-        rollback: Rollback::Replan { note: back.clone() },
-    };
-    let stages = vec![
-        stage("Replace the pods", &abouts[1], Value::Null, first),
-        stage("Finish", &abouts[2], overlay(&middle.side, new), last),
-    ];
-    let nothing = target.checked.clone().only(|_| false);
-    let states = [(new.clone(), nothing), (middle.side, middle.checked), (new.clone(), target.checked.clone())];
-    let folder = |((side, checked), about)| Folder { side, checked, about, then: String::new() };
-    let folders: IndexMap<String, Folder> =
-        FOLDERS.map(str::to_owned).into_iter().zip(states.into_iter().zip(abouts).map(folder)).collect();
-    let (id, title, platform) = (checksum(&folders), "Take over a release".to_owned(), target.platform.name.clone());
-    let plan = Plan { format: FORMAT, id, title, platform, namespace, start: FOLDERS[0].to_owned(), stages };
-    let about = "PVCs, node ids, the cluster id, addresses and passwords stay. Stop whatever syncs the release first."
-        .to_owned();
-    Ok(Written { plan, about, folders, warnings: draft.warnings })
+    let step = Step::new("finish", "Finish", about);
+    draft.push(
+        Step { actions: Actions::Derived { before, after }, is_kept: true, back: Back::ByHand(back), ..step },
+        new.clone(),
+    )?;
+    draft.finish(
+        "Take over a release",
+        "PVCs, node ids, the cluster id, addresses and passwords stay. Stop whatever syncs the release first.",
+    )
 }
 
 /// Returns the names of the release's objects that are among `rendered`, and those of the others.
@@ -118,14 +96,21 @@ fn overlap(release: &Release, rendered: &[Object]) -> (Vec<String>, Vec<String>)
     release.objects.iter().map(name_of).partition(|name| ours.contains(name))
 }
 
-fn take_over(release: &Release, state: &State, transition: &Transition) -> Edge {
-    let (folder, objects) = (FOLDERS[1], state.checked.objects());
-    let health = actions::run_jobs(folder, objects, |_| true);
-    let mut actions = health.clone();
+/// Returns the actions that make objects of the release the platform's.
+fn adopt(objects: Vec<String>, revisions: BTreeMap<String, String>) -> Vec<Action> {
+    // An apply keeps the chart's fields, and the API server refuses `minAvailable` beside `maxUnavailable`.
+    let budgets: Vec<String> = objects.iter().filter(|name| name.starts_with(BUDGET)).cloned().collect();
+    let replace = (!budgets.is_empty()).then_some(Action::Delete { objects: budgets });
+    [Action::TakeOver { objects, revisions }].into_iter().chain(replace).collect()
+}
+
+/// Returns the stage in which the pods change hands. `shared` names the objects that both sides have.
+fn replace_pods(release: &Release, state: &State, shared: Vec<String>, request: &Request) -> Step {
+    let (comparison, risks) = settings::compare(release, state, request.accepted);
+    let task = Task::Compare(comparison);
     let sets = release.objects.iter().filter(|object| object["kind"] == "StatefulSet");
-    let revisions = sets.map(|set| (name_of(set), revision(set))).collect();
-    actions.push(Action::TakeOver { objects: overlap(release, objects).0, revisions });
-    actions.push(Action::Apply { except: vec![Task::Health.name().to_owned()] });
+    let mut change = adopt(shared, sets.map(|set| (name_of(set), revision(set))).collect());
+    change.push(Action::Apply { except: vec![task.name().to_owned()] });
     let mut pools: Vec<_> = state.platform.cluster.pools.iter().collect();
     pools.sort_by_key(|pool| !pool.roles.is_controller);
     let mut restarts = Vec::new();
@@ -133,17 +118,21 @@ fn take_over(release: &Release, state: &State, transition: &Transition) -> Edge 
         let (name, count) = (pool.stateful_set.clone(), pool.nodes.len());
         let pods = (0..count).map(|ordinal| format!("{name}-{ordinal}")).collect();
         restarts.push(Restart { workload: name.clone(), course: format!("{count} pods, one at a time") });
-        actions.push(Action::ReplacePods { stateful_set: name, pods });
+        change.push(Action::ReplacePods { stateful_set: name, pods });
     }
-    actions.extend(health);
-    // `diff` cannot see what the chart's scripts set. `check_identity` has compared that.
-    let risk = |one: &kube_verdict::diff::Risk| Risk {
-        rule: one.rule.to_owned(),
-        object: of_id(&one.object),
-        sentence: one.sentence.clone(),
-        handled: one.object.kind == "StatefulSet",
+    let between_checks = move |folder: &str, objects: &[Object]| {
+        let check = actions::run_jobs(folder, objects, |_| true);
+        [&check[..], &change, &check].concat()
     };
-    Edge { folder: folder.to_owned(), actions, restarts, risks: transition.diff.risks.iter().map(risk).collect() }
+    Step {
+        task: Some(task),
+        actions: Actions::Listed(Box::new(between_checks)),
+        restarts,
+        risks,
+        // `diff` cannot see what the chart's scripts set. `check_identity` and `settings` compare that.
+        handles: |risk| risk.object.kind == "StatefulSet",
+        ..Step::new("take-over", "Replace the pods", REPLACE)
+    }
 }
 
 /// Refuses values with which new pods would not find their data, or not get along with old ones.

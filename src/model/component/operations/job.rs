@@ -81,6 +81,10 @@ fn describe(context: &Context, task: &Task) -> Value {
                 operation["listeners"] = listeners.map(|name| name.to_uppercase()).collect();
             }
         }
+        Task::Compare(comparison) => {
+            operation["takeover"] = json!(comparison.groups);
+            operation["accepted"] = json!(comparison.accepted);
+        }
         Task::Backup(_) | Task::Mirror(..) => {}
         Task::Idle(listeners) => {
             operation["listeners"] = listeners.iter().map(|name| name.to_uppercase()).collect();

@@ -89,6 +89,7 @@ pub(crate) fn planned(
     let mut instance = job::instance(context, task, Some(stage), others, findings)?;
     if matches!(task, Task::Backup(_)) {
         run_once(&mut instance);
+        backup::outlive_its_node(&mut instance);
     }
     Some(instance)
 }

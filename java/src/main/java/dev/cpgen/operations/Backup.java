@@ -12,10 +12,20 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * Takes a VolumeSnapshot of each PVC while no pod runs. The backup is named after the creation of its Job, so a pod that
- * follows a killed one finds its work.
+ * Takes a VolumeSnapshot of each PVC while no pod runs.
+ *
+ * <ol>
+ *   <li>Start what an earlier pod has left stopped. The backup is named after the creation of the Job, so all its pods share the work.
+ *   <li>Repeat the refusal of an earlier pod, so that a storage which fails costs one downtime.
+ *   <li>Measure the StatefulSets, the PVCs, Kafka's health and its quorum.
+ *   <li>Stop the pods, cut the snapshots, describe them, and start the pods, also after an error.
+ * </ol>
+ *
+ * <p>Only a set whose snapshots all have a description is a backup, and no pod deletes such a set. The Job has no podFailurePolicy,
+ * because Kubernetes would then not replace a pod on a dead node.
  */
 final class Backup {
     private static final String SNAPSHOTS = "apis/snapshot.storage.k8s.io/v1:volumesnapshots";
@@ -39,12 +49,14 @@ final class Backup {
 
         public Map<String, String> labels;
         public ObjectNode description;
+        /** The Job's own ConfigMap. Its annotation `key` has the name of the last backup that was refused, and the reason. */
+        public String notes;
     }
 
     /** The Kafka of the platform. */
     interface Kafka {
-        /** Waits until all replicas are in sync, and returns the cluster id. */
-        String awaitHealth() throws InterruptedException;
+        /** Waits until all replicas are in sync. Returns the fields of the description that only Kafka knows. */
+        ObjectNode awaitHealth() throws InterruptedException;
     }
 
     private final Kubernetes.Api api;
@@ -66,21 +78,35 @@ final class Backup {
     void run() throws IOException, InterruptedException {
         // A pod before this one may have been killed while the platform was down.
         Check.await(downtime::start);
-        String clusterId = kafka.awaitHealth();
+        String refused =
+                api.get(notes()).at("/metadata/annotations").path(spec.key).asText();
+        if (refused.startsWith(name + " ")) throw new Refusal(refused.substring(name.length() + 1));
+        try {
+            take();
+        } catch (Refusal refusal) {
+            annotate(notes(), name + " " + refusal.getMessage());
+            throw refusal;
+        }
+    }
+
+    private void take() throws IOException, InterruptedException {
         if (!isConsistent()) {
             checkBeforeDowntime();
+            ObjectNode description = spec.description.deepCopy().setAll(kafka.awaitHealth());
             Check.await(this::discard);
-            long begin = takeWhileStopped(clusterId);
+            long begin = takeWhileStopped(Json.text(description));
             kafka.awaitHealth();
             System.out.println("All replicas are in sync again, "
                     + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s after the stop began.");
+        } else {
+            kafka.awaitHealth();
         }
         Check.await(() -> lacking("readyToUse", "is not ready to use"));
         System.out.println("The backup " + name + " has " + spec.pvcs.size() + " snapshots.");
     }
 
     /** Returns when the stop began. Whatever fails, the pods are started again, and no other try stops them. */
-    private long takeWhileStopped(String clusterId) throws InterruptedException {
+    private long takeWhileStopped(String description) throws InterruptedException {
         boolean isTaken = false;
         try {
             downtime.announce(spec.key, name);
@@ -89,9 +115,7 @@ final class Backup {
             for (String pvc : spec.pvcs) api.send("POST", SNAPSHOTS, snapshot(pvc));
             awaitCut();
             downtime.checkStopped();
-            String description = Json.text(spec.description.deepCopy().put("clusterId", clusterId));
-            for (String pvc : spec.pvcs)
-                api.send("PATCH", path(pvc), Map.of("metadata", Map.of("annotations", Map.of(spec.key, description))));
+            for (String pvc : spec.pvcs) annotate(path(pvc), description);
             isTaken = true;
             return begin;
         } catch (IOException error) {
@@ -104,12 +128,23 @@ final class Backup {
     }
 
     private void checkBeforeDowntime() throws IOException, InterruptedException {
-        for (String pvc : spec.pvcs)
-            if (!api.get("api/v1:persistentvolumeclaims/" + pvc)
-                    .at("/status/phase")
-                    .asText()
-                    .equals("Bound"))
-                throw new Refusal("The PVC " + pvc + " is not bound. Plan with the values that the platform has");
+        Set<String> unsaved = downtime.survey();
+        spec.pvcs.forEach(unsaved::remove);
+        if (!unsaved.isEmpty())
+            throw new Refusal("The backup would lack the PVCs " + String.join(", ", unsaved) + Downtime.OTHER_VALUES);
+        for (String pvc : spec.pvcs) {
+            JsonNode claim = api.get("api/v1:persistentvolumeclaims/" + pvc);
+            if (!claim.at("/status/phase").asText().equals("Bound"))
+                throw new Refusal("The PVC " + pvc + " is not bound" + Downtime.OTHER_VALUES);
+            // Only its pod keeps such a PVC alive.
+            if (claim.path("metadata").has("deletionTimestamp")
+                    || claim.at("/metadata/ownerReferences")
+                            .findValuesAsText("kind")
+                            .contains("Pod"))
+                throw new Refusal(
+                        "The PVC " + pvc + " is being deleted or belongs to its pod, and would go when the pod stops."
+                                + " Set the reclaim policy of its PersistentVolume to Retain, and repair the PVC");
+        }
         ObjectNode trial = snapshot(spec.pvcs.get(0));
         ((ObjectNode) trial.get("metadata")).put("name", "trial-" + name);
         if (api.send("POST", SNAPSHOTS + "?dryRun=All", trial).isMissingNode())
@@ -154,6 +189,8 @@ final class Backup {
     /** Deletes the snapshots of a try that has not ended. Returns those that were still there. */
     private List<String> discard() throws IOException, InterruptedException {
         List<String> reasons = new ArrayList<>();
+        // This pod may have been cut off, while its successor finished the backup.
+        if (isConsistent()) return reasons;
         for (String pvc : spec.pvcs)
             if (!api.send("DELETE", path(pvc), null).isMissingNode())
                 reasons.add("the unfinished snapshot of " + pvc + " is deleted");
@@ -174,6 +211,14 @@ final class Backup {
         fields.putObject("source").put("persistentVolumeClaimName", pvc);
         if (spec.snapshotClass != null) fields.put("volumeSnapshotClassName", spec.snapshotClass);
         return snapshot;
+    }
+
+    private void annotate(String path, String text) throws IOException, InterruptedException {
+        api.send("PATCH", path, Map.of("metadata", Map.of("annotations", Map.of(spec.key, text))));
+    }
+
+    private String notes() {
+        return "api/v1:configmaps/" + spec.notes;
     }
 
     private String path(String pvc) {

@@ -1,5 +1,6 @@
 package dev.cpgen.operations;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cpgen.common.Refusal;
 import dev.cpgen.provision.Shutdown;
@@ -11,9 +12,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Stops and starts the StatefulSets of a platform. */
 final class Downtime {
+    static final String OTHER_VALUES = ". Plan with the values that the platform has";
+
     private static final Duration STOP_LIMIT = Duration.ofMinutes(15);
     private static final String SETS = "apis/apps/v1:statefulsets/";
     /** The file with the time until which the preStop hooks do not wait for other nodes. */
@@ -38,6 +43,29 @@ final class Downtime {
         waves.forEach(all::addAll);
     }
 
+    /** Refuses unless all StatefulSets can stop without a loss. Returns the names of their PVCs. */
+    Set<String> survey() throws IOException, InterruptedException {
+        Set<String> pvcs = new TreeSet<>();
+        for (Workload set : all)
+            for (JsonNode claim : stoppable(set).path("volumeClaimTemplates"))
+                for (int at = 0; at < set.replicas; at++)
+                    pvcs.add(claim.at("/metadata/name").asText() + "-" + set.name + "-" + at);
+        return pvcs;
+    }
+
+    /** Returns the live spec of a StatefulSet that keeps its PVCs at 0 replicas, and that gets all its pods back. */
+    private JsonNode stoppable(Workload set) throws IOException, InterruptedException {
+        JsonNode spec = api.get(SETS + set.name).path("spec");
+        if (spec.path("replicas").asInt() != set.replicas)
+            throw new Refusal("StatefulSet " + set.name + " has "
+                    + spec.path("replicas").asInt() + " replicas, and the plan expects " + set.replicas + OTHER_VALUES);
+        if (spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled").asText().equals("Delete"))
+            throw new Refusal("StatefulSet " + set.name
+                    + " has `whenScaled: Delete`, so stopping its pods would delete their PVCs."
+                    + " Set its persistentVolumeClaimRetentionPolicy to Retain");
+        return spec;
+    }
+
     /** Tells the pods that all of them will stop. A changed pod makes its kubelet fetch the ConfigMap at once. */
     void announce(String key, String backup) throws IOException, InterruptedException {
         for (Workload set : all) {
@@ -51,6 +79,8 @@ final class Downtime {
     void stop() throws IOException, InterruptedException {
         for (List<Workload> wave : waves) {
             for (Workload set : wave) {
+                // Minutes may have passed since the survey.
+                stoppable(set);
                 scale(set, 0);
                 generations.put(set.name, generation(set));
             }
@@ -75,12 +105,15 @@ final class Downtime {
                         "Something has changed StatefulSet " + set.name + " during the backup. Pause what syncs it");
     }
 
-    /** Returns why not all StatefulSets have their replicas back. One that fails does not keep the others down. */
+    /**
+     * Returns why not all StatefulSets have their replicas back. One that fails does not keep the others down. One that has pods keeps
+     * their number, whatever the plan expects.
+     */
     List<String> start() throws InterruptedException {
         List<String> reasons = new ArrayList<>();
         for (Workload set : all) {
             try {
-                scale(set, set.replicas);
+                if (api.get(SETS + set.name).at("/spec/replicas").asInt(-1) == 0) scale(set, set.replicas);
                 flag(set, null);
             } catch (IOException error) {
                 reasons.add(error.getMessage());

@@ -63,12 +63,12 @@ final class Health implements Check {
                                 && voter.logEndOffset() >= Math.max(0, quorum.highWatermark() - TOLERATED_LAG));
                 if (!follows) reasons.add("controller " + id + " is no voter with all metadata");
             }
-            if (!operation.listeners.isEmpty() && isDynamic()) reasons.addAll(unpublished(quorum));
+            if (!operation.listeners.isEmpty() && isDynamic(admin)) reasons.addAll(unpublished(quorum));
         }
         return reasons;
     }
 
-    private boolean isDynamic() throws ExecutionException, InterruptedException {
+    static boolean isDynamic(Admin admin) throws ExecutionException, InterruptedException {
         FinalizedVersionRange level = admin.describeFeatures()
                 .featureMetadata()
                 .get()

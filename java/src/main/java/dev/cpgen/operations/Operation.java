@@ -34,6 +34,11 @@ public final class Operation {
     /** What a backup stops and takes. */
     public Backup.Spec backup;
 
+    /** What the new pods of a takeover will get. */
+    public List<Takeover.Group> takeover = new ArrayList<>();
+    /** The names of the risks that the user has accepted for the plan. */
+    public Set<String> accepted = new TreeSet<>();
+
     /** The ConfigMap of the scale guard. Null if there is no guard. */
     public String guard;
     /** The number of brokers that each StatefulSet keeps. */

@@ -1,5 +1,6 @@
 package dev.cpgen.operations;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cpgen.balance.Chart;
 import dev.cpgen.balance.Planner;
 import dev.cpgen.common.Refusal;
@@ -42,23 +43,24 @@ public final class Operations {
         }
     }
 
-    /** Returns the cluster id. Each round has a new client, because all brokers may have new addresses. */
-    private static String awaitHealth(Operation operation, Properties client) throws InterruptedException {
+    /** Returns the {@link Identity}. Each round has a new client, because all brokers may have new addresses. */
+    private static ObjectNode awaitHealth(Operation operation, Properties client) throws InterruptedException {
         Properties own = new Properties();
         own.putAll(client);
         own.putIfAbsent("default.api.timeout.ms", "10000");
         own.putIfAbsent("request.timeout.ms", "5000");
-        String[] id = new String[1];
+        ObjectNode[] identity = new ObjectNode[1];
         Check.await(() -> {
             Admin admin = Admin.create(own);
             try {
-                id[0] = admin.describeCluster().clusterId().get();
-                return new Health(admin, operation).reasons();
+                List<String> reasons = new Health(admin, operation).reasons();
+                if (reasons.isEmpty()) identity[0] = Identity.of(admin);
+                return reasons;
             } finally {
                 admin.close(Duration.ZERO);
             }
         });
-        return id[0];
+        return identity[0];
     }
 
     /** The credentials for controllers are those properties of `client` that have a prefix. */
@@ -99,6 +101,10 @@ public final class Operations {
         switch (operation.kind) {
             case "health":
                 Check.await(new Health(admin, operation));
+                break;
+            case "compare":
+                Check.await(new Health(admin, operation));
+                Check.await(new Takeover(admin, operation.takeover, operation.accepted));
                 break;
             case "dry-run":
                 Check.await(() -> {
