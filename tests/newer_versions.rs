@@ -56,3 +56,14 @@ fn schema_files_of_a_newer_kubernetes_are_found() {
         assert_eq!(run.code, code, "{version}: {}{}", run.stdout, run.stderr);
     }
 }
+
+#[test]
+fn a_dynamic_quorum_gets_a_warning_only_on_the_first_release_that_has_it() {
+    for (version, quorum, is_warned) in
+        [("8.2.0", "dynamic", true), ("8.2.1", "dynamic", false), ("8.2.0", "static", false)]
+    {
+        let values = format!("platform: {{ version: {version} }}\nkraft: {{ quorum: {quorum} }}\n");
+        let run = crate::support::platform::cpgen(&["render", "-f", "-"], &values);
+        assert_eq!((run.code, run.messages.contains("warning[cannot-join]")), (0, is_warned), "{}", run.messages);
+    }
+}

@@ -377,7 +377,7 @@ fn kraft() -> Vec<Case> {
                 && i.config("start.sh").contains("--standalone")
         })
         .on(&["kraft"])
-        .top(json!({ "platform": { "version": "8.2.0" } })),
+        .top(json!({ "platform": { "version": "8.2.1" } })),
         case("quorum: upgrade", json!({ "quorum": "upgrade" }), |i| {
             i.property("controller.quorum.voters").is_some() && stage(i) == "quorum-upgrade"
         })

@@ -51,6 +51,11 @@ impl PlatformVersion {
         self.minor() >= (8, 2)
     }
 
+    /// True if a controller whose registration times out never tries again (8.2.0, with Kafka 4.2.0).
+    pub(crate) fn loses_controller_registrations(&self) -> bool {
+        numbers(&self.0) == Some((8, 2, 0))
+    }
+
     /// True if the HTTP servers use Jetty 12, false if Jetty 9.
     pub fn has_jetty12(&self) -> bool {
         self.minor() >= (8, 0)

@@ -106,6 +106,9 @@ fn check(context: &Context, pool: &Pool, findings: &mut Findings) {
         let sentence = format!("controllers of {} cannot join a quorum by themselves", version.0);
         let fix = "remove it, or take version 8.2.1 or later";
         context.error(findings, RULE, &["kraft", "quorum"], sentence, fix);
+    } else if version.loses_controller_registrations() {
+        let sentence = format!("a controller of {} never repeats a registration that has timed out", version.0);
+        context.warning(findings, RULE, &["kraft", "quorum"], sentence, "take version 8.2.1 or later");
     }
     if !own.format_guard.enabled {
         let sentence = "a controller with an empty disk could not tell if it belongs to a cluster";
