@@ -7,14 +7,15 @@ use std::process::Command;
 
 use crate::real::build::cache::{Inputs, artefact};
 use crate::real::build::command::{command, run};
-use crate::support::binary::{finish, project};
+use crate::support::binary::{Folder, finish, project};
 
 trials![the_jars_link_against_each_supported_kafka];
 
 type Minor = (u32, u32);
 
 /// One release of each Kafka in Confluent Platform 6.0 to 8.4.
-const KAFKAS: &str = "2.6.3 2.7.2 2.8.2 3.0.2 3.1.2 3.2.3 3.3.2 3.4.1 3.5.2 3.6.2 3.7.2 3.8.1 3.9.1 4.0.0 4.1.0 4.2.0 4.3.1 4.4.0";
+const KAFKAS: &str =
+    "2.6.3 2.7.2 2.8.2 3.0.2 3.1.2 3.2.3 3.3.2 3.4.1 3.5.2 3.6.2 3.7.2 3.8.1 3.9.1 4.0.0 4.1.0 4.2.0 4.3.1 4.4.0";
 /// The Jackson of Kafka 3.1, and one of Kafka 4.
 const JACKSONS: [&str; 2] = ["2.12.3", "2.19.0"];
 const JACKSON_JARS: [&str; 3] = ["jackson-annotations", "jackson-core", "jackson-databind"];
@@ -81,8 +82,8 @@ fn class_path(folder: &Path, libraries: &[[&str; 3]]) -> String {
 }
 
 /// True if `newer.txt` says that this reference is not followed with this Kafka.
-fn is_guarded(kafka: &str, class: &str, missing: &str) -> bool {
-    let rows = include_str!("newer.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+fn is_guarded(guards: &str, kafka: &str, class: &str, missing: &str) -> bool {
+    let rows = guards.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     rows.map(|row| row.split_whitespace().collect::<Vec<_>>()).any(|row| {
         let [since, user, used] = row[..] else { panic!("newer.txt needs three columns: {row:?}") };
         let outer = class.trim_start_matches("dev/cpgen/").split('$').next();
@@ -103,18 +104,24 @@ fn the_jars_link_against_each_supported_kafka() {
         let jar = project(&format!("templates/{program}/cpgen.jar"));
         java.arg(format!("{}:{}", jar.display(), class_path(&folder, &libraries)));
     }
+    // A control: without the shared jar beside it, this one lacks classes of ours.
+    let alone = Folder::new();
+    alone.write("cpgen.jar", fs::read(project("templates/operations/cpgen.jar")).expect("the jar"));
+    java.arg(format!("{}/cpgen.jar:{}", alone.0.display(), class_path(&folder, &libraries("4.3.1"))));
     let run = finish(java, b"");
     assert_eq!(run.code, 0, "{}", run.stderr);
+    let control = format!("{} dev/cpgen/Operate dev/cpgen/common/Refusal\n", pairs.len());
+    assert!(run.stdout.contains(&control), "the check has not noticed a missing class:\n{}", run.stdout);
+
+    let guards = fs::read_to_string(project("proof/links/newer.txt")).expect("the file");
     let mut broken = Vec::new();
-    let mut guarded = 0;
     for line in run.stdout.lines() {
         let [position, class, missing] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
-        let (program, kafka) = pairs[position.parse::<usize>().expect("a position")];
-        match is_guarded(kafka, class, missing) {
-            true => guarded += 1,
-            false => broken.push(format!("{program} with Kafka {kafka}: {class} needs {missing}")),
+        if let Some((program, kafka)) = pairs.get(position.parse::<usize>().expect("a position"))
+            && !is_guarded(&guards, kafka, class, missing)
+        {
+            broken.push(format!("{program} with Kafka {kafka}: {class} needs {missing}"));
         }
     }
     assert!(broken.is_empty(), "mend these, or name their guard in proof/links/newer.txt:\n{}", broken.join("\n"));
-    assert!(guarded > 0, "the check has not noticed what old clients lack");
 }
