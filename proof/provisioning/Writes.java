@@ -35,6 +35,10 @@ public class Writes {
     private static final Map<Integer, List<Integer>> inSync = new HashMap<>();
     private static long slowest;
     private static int writes;
+    /** The size of the large partition on broker 3, and when it last grew. */
+    private static long copied;
+
+    private static long grewAt;
 
     public static void main(String[] args) throws Exception {
         Properties client = new Properties();
@@ -55,10 +59,12 @@ public class Writes {
             write(50);
             if (!isCopiedToDisk()) throw new AssertionError("the throttle of disks has let the large partition arrive");
         } else {
-            writeUntil(() -> moves(LARGE) && !moves(SMALL) && !ids(info(SMALL).replicas()).equals(ids(args[4])));
-            write(25);
-            changeLeader();
-            write(25);
+            writeUntil(() -> isSaturated() && !moves(SMALL) && !ids(info(SMALL).replicas()).equals(ids(args[4])));
+            write(20);
+            for (int changes = 0; changes < 2; changes++) {
+                changeLeader();
+                write(15);
+            }
             if (!moves(LARGE)) throw new AssertionError("the throttle has let the large partition arrive");
         }
         System.out.println("the slowest of " + writes + " writes took " + slowest + " ms");
@@ -81,6 +87,17 @@ public class Writes {
         return admin.listPartitionReassignments().reassignments().get().containsKey(new TopicPartition(topic, partition));
     }
 
+    /** True if the large partition has just used up the quotas on its way to broker 3. They stay used up for a minute. */
+    private static boolean isSaturated() throws Exception {
+        for (var disk : admin.describeLogDirs(List.of(3)).allDescriptions().get().get(3).values()) {
+            var replica = disk.replicaInfos().get(new TopicPartition(topic, LARGE));
+            if (replica == null || replica.size() <= copied) continue;
+            copied = replica.size();
+            grewAt = System.nanoTime();
+        }
+        return copied > 0 && System.nanoTime() - grewAt < TimeUnit.SECONDS.toNanos(15);
+    }
+
     private static boolean isCopiedToDisk() throws Exception {
         return admin.describeLogDirs(List.of(1, 2, 3)).allDescriptions().get().values().stream()
                 .flatMap(disks -> disks.values().stream())
@@ -98,7 +115,7 @@ public class Writes {
     }
 
     private static void writeUntil(Callable<Boolean> isDone) throws Exception {
-        for (int left = 1500; !isDone.call(); write(1)) if (--left == 0) throw new AssertionError("nothing has moved");
+        for (int left = 2000; !isDone.call(); write(1)) if (--left == 0) throw new AssertionError("nothing has moved");
     }
 
     private static void write(int count) throws Exception {

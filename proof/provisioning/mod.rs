@@ -25,7 +25,7 @@ use crate::support::binary::{Folder, finish, project};
 use debezium::debezium_streams_rows_of_postgresql;
 use histories::random_histories_end_in_the_last_values;
 use lifecycle::the_second_day_does_no_harm;
-use moves::a_failed_disk_is_drained_or_refused;
+use moves::{a_failed_disk_is_drained_or_refused, no_job_waits_for_a_disk_that_fails};
 use oauth::printed_clients_log_in_and_bad_tokens_do_not;
 use platform::{Platform, check};
 use pod::Manifests;
@@ -38,8 +38,9 @@ trials![
     consumer_groups_of_kafka_4_3_are_measured,
     moves_of_a_drain_stall_no_write,
     moves_for_more_replicas_stall_no_write,
-    a_failed_disk_is_drained_or_refused;
+    no_job_waits_for_a_disk_that_fails;
     long:
+    a_failed_disk_is_drained_or_refused,
     moves_in_kafka_3_9_stall_no_write,
     kafka_3_9_becomes_what_the_state_says,
     consumer_groups_of_kafka_3_9_are_measured,

@@ -120,12 +120,42 @@ pub fn more_replicas_stall_no_write(line: Line) {
         platform.want(&json!({ "topics": { "orders": { "replicas": 3 } }, "settings": settings }));
         Process::start(&platform, "job", platform.program(&[]))
     };
-    let writer = writes(&platform, "orders", "brokers", ["1", "2"]);
+    let writer = writes(&platform, "orders", "brokers", ["1,2", "2,1"]);
     let job = want(SLOW);
-    until("the move", || job.log().contains("1 to 3 replicas"));
+    until("the move", || job.log().contains("2 to 3 replicas"));
     drop(job);
     never_stall(writer);
     want(FAST).ends(0);
+    has_no_throttle(&platform);
+}
+
+/// A broker notices it with its next checkpoint.
+fn fail(disk: &str) {
+    fs::rename(disk, format!("{disk}-lost")).expect("the disk goes");
+    fs::write(disk, "").expect("a file takes its place");
+}
+
+/// Returns the names of the files and folders on a disk, as one text.
+fn listing(disk: &str) -> String {
+    let entries = fs::read_dir(disk).expect("a disk").map(|entry| entry.expect("an entry").file_name());
+    entries.map(|name| format!("{}\n", name.display())).collect()
+}
+
+/// The disk that is drained fails in the middle of a copy, and then the disk that the next copy goes to.
+pub fn no_job_waits_for_a_disk_that_fails() {
+    let platform = brokers(Line::V8);
+    platform.wait_for(9003);
+    platform.shows("kafka-topics", "--create --topic large --replica-assignment 1:2", |_| true);
+    platform.fill("large", 20_000);
+    let source = disk_of(&platform, 2, "large-0").expect("the follower has the partition");
+    let job = operate(&platform, json!({ "leavingDisks": { "2": [source] }, "balance": false }), SLOW);
+    until("a copy on the other disk", || platform.log_dirs(2).iter().any(|disk| listing(disk).contains("-future")));
+    fail(&source);
+    until("a copy on another broker", || disk_of(&platform, 3, "large-0").is_some());
+    fail(&disk_of(&platform, 3, "large-0").expect("it is there"));
+    let log = job.ends(2);
+    assert!(log.contains("is cancelled") && log.contains("no other broker can take large-0"), "{log}");
+    platform.shows("kafka-topics", "--describe --topic large", |all| all.contains("Replicas: 1,2\t"));
     has_no_throttle(&platform);
 }
 
@@ -140,8 +170,7 @@ pub fn a_failed_disk_is_drained_or_refused() {
         let is_there = |number: u32| disk_of(&platform, 3, &format!("{topic}-{number}")).as_ref() == Some(failing);
         until("a replica on the second disk", || (0..4).any(is_there));
     }
-    fs::rename(failing, format!("{failing}-lost")).expect("the disk goes");
-    fs::write(failing, "").expect("a file takes its place");
+    fail(failing);
     platform.shows("kafka-topics", "--describe --topic single", |all| all.contains("Leader: none"));
 
     let drain = || operate(&platform, json!({ "leavingDisks": { "3": [failing] }, "balance": false }), FAST);

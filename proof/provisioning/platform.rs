@@ -43,7 +43,16 @@ impl Platform {
     pub fn start_with(line: Line, brokers: u32, log_dirs: u32, properties: &'static str) -> Platform {
         let address = own_address();
         let disks = Folder(format!("/dev/shm/cpgen-{}-{address}", std::process::id()).into());
-        let mut platform = Platform { line, address, folder: Folder::new(), disks, brokers, log_dirs, properties, processes: Vec::new() };
+        let mut platform = Platform {
+            line,
+            address,
+            folder: Folder::new(),
+            disks,
+            brokers,
+            log_dirs,
+            properties,
+            processes: Vec::new(),
+        };
         platform.start_brokers();
         let address = &platform.address;
         let client =
@@ -62,7 +71,13 @@ impl Platform {
         let mut nodes = self.source("Nodes.java");
         for id in 1..=self.brokers {
             let name = format!("{id}.properties");
-            self.folder.write(&name, self.node(id) + self.properties);
+            // Any of several log directories may then fail.
+            let metadata = if self.log_dirs > 1 {
+                format!("metadata.log.dir={}-metadata\n", self.disk(id))
+            } else {
+                String::new()
+            };
+            self.folder.write(&name, self.node(id) + &metadata + self.properties);
             nodes.arg(self.path(&name));
         }
         self.add(&mut nodes);

@@ -42,27 +42,16 @@ public final class Chart {
             });
         }
         for (String broker : fullBrokers(plan.after)) text.append("Warning: " + broker + ", and gets no replicas.\n");
-        for (String warning : disks(plan.after)) text.append("Warning: " + warning + ".\n");
+        for (Snapshot.Broker broker : plan.after.brokers)
+            for (Snapshot.Disk disk : broker.disks)
+                if (disk.failed)
+                    text.append("Warning: disk " + disk.path + " of broker " + broker.id
+                            + " has failed, so the broker gets no replicas.\n");
         for (String warning : plan.imbalances) text.append("Warning: " + warning + ".\n");
         return text + summary(plan, throttle);
     }
 
-    /** Names the disks that have failed, and the full disks of brokers that are not full. */
-    private static List<String> disks(Snapshot snapshot) {
-        List<String> warnings = new ArrayList<>();
-        for (Snapshot.Broker broker : snapshot.brokers) {
-            for (Snapshot.Disk disk : broker.disks) {
-                String name = "disk " + disk.path + " of broker " + broker.id;
-                if (disk.failed) warnings.add(name + " has failed, so the broker gets no replicas");
-                else if (disk.fill() > Host.FULL && leastFill(broker) <= Host.FULL)
-                    warnings.add(name + " stays " + Math.round(disk.fill() * 100)
-                            + " % full: its replicas may not move, or fit on no other disk of the broker");
-            }
-        }
-        return warnings;
-    }
-
-    private static double leastFill(Snapshot.Broker broker) {
+    static double leastFill(Snapshot.Broker broker) {
         return broker.disks.stream()
                 .filter(disk -> !disk.failed)
                 .mapToDouble(Snapshot.Disk::fill)

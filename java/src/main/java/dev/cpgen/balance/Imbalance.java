@@ -3,6 +3,7 @@ package dev.cpgen.balance;
 import dev.cpgen.balance.Loads.Load;
 import dev.cpgen.placement.Host;
 import dev.cpgen.placement.Layout;
+import dev.cpgen.placement.Snapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 
-/** Says which loads a plan leaves outside their bands, and why. */
+/** Says which loads a plan leaves outside their bands, which disks it leaves full, and why. */
 final class Imbalance {
     private final Loads loads;
     private final Layout layout;
@@ -31,6 +32,12 @@ final class Imbalance {
         if (imbalance.hasUnequalRacks())
             sentences.add("the brokers of a smaller rack end fuller than others, because each partition is spread"
                     + " over the racks. Give all racks the same brokers and disks");
+        for (Host host : imbalance.open)
+            for (Snapshot.Disk disk : host.broker.disks)
+                if (disk.fill() > Host.FULL && Chart.leastFill(host.broker) <= Host.FULL)
+                    sentences.add("disk " + disk.path + " of broker " + host.broker.id + " stays "
+                            + Math.round(disk.fill() * 100)
+                            + " % full: its replicas may not move, or fit on no other disk of the broker");
         return sentences;
     }
 

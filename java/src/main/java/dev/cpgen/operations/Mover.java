@@ -87,6 +87,7 @@ final class Mover implements Check {
             if (!traffic.moving.isEmpty()) {
                 if (Collections.disjoint(traffic.moving, transfers.ours()))
                     return List.of("somebody else moves " + traffic.moving.size() + " partitions");
+                if (traffic.isStranded) return cancelStranded();
                 followThrottle(traffic.copies, false);
                 return List.of(traffic.moving.size() + " partitions of an earlier batch still move");
             }
@@ -155,7 +156,7 @@ final class Mover implements Check {
                 rates.set(copies, throttle.getAsLong());
                 throttledReplicas.follow(copies);
                 transfers.start(batch, plan.before);
-                await(batch, progress);
+                if (!await(batch, progress)) return cancelStranded();
                 endBatch();
                 Set<String> moved = batch.stream().map(move -> move.from.topic).collect(Collectors.toSet());
                 transfers.elect(Survey.topics(admin, moved));
@@ -165,13 +166,15 @@ final class Mover implements Check {
         return List.of();
     }
 
-    private void await(List<Move> batch, Progress progress) throws ExecutionException, InterruptedException {
+    /** Returns false if the batch can never end. */
+    private boolean await(List<Move> batch, Progress progress) throws ExecutionException, InterruptedException {
         List<String> said = List.of();
         boolean isSlow = false;
         for (long pause = 500; ; pause = Math.min(2 * pause, 4000)) {
             Shutdown.sleep(pause);
             Transfers.Traffic traffic = transfers.traffic(batch);
             if (Collections.disjoint(traffic.moving, transfers.ours())) break;
+            if (traffic.isStranded) return false;
             List<String> absent = Health.absent(admin, staying);
             if (absent.isEmpty()) progress.update(traffic.arrived);
             else if (!absent.equals(said)) System.out.println("Paused: " + String.join(", ", absent));
@@ -180,6 +183,12 @@ final class Mover implements Check {
             followThrottle(traffic.copies, isSlow);
         }
         progress.finish(batch.stream().mapToLong(Move::bytes).sum());
+        return true;
+    }
+
+    private List<String> cancelStranded() throws ExecutionException, InterruptedException {
+        transfers.cancel();
+        return List.of("the disk of a new replica has failed, so its batch is cancelled and planned again");
     }
 
     /**

@@ -37,6 +37,8 @@ final class Transfers {
         long arrived;
         /** What the moves of runs still copy between brokers. */
         Copies copies;
+        /** True if one of them can never end, because the disk of its new replica has failed. */
+        boolean isStranded;
     }
 
     private final Admin admin;
@@ -95,12 +97,23 @@ final class Transfers {
         for (int broker : Health.serving(admin)) {
             if (!batch.isEmpty() && !incoming.containsKey(broker)) continue;
             Map<TopicPartition, Long> sizes = new HashMap<>();
+            Set<TopicPartition> present = new HashSet<>();
+            Set<TopicPartition> copied = new HashSet<>();
+            boolean hasFailedDisk = false;
             for (LogDirDescription disk : reassignments.disks(broker).values()) {
+                hasFailedDisk |= disk.error() != null;
                 disk.replicaInfos().forEach((partition, replica) -> {
-                    if (replica.isFuture()) traffic.moving.add(partition);
+                    (replica.isFuture() ? copied : present).add(partition);
                     sizes.merge(partition, replica.size(), Math::min);
                 });
             }
+            // If the disk of a replica fails, its unfinished copy on another disk stays and never grows.
+            if (hasFailedDisk) copied.retainAll(present);
+            traffic.moving.addAll(copied);
+            for (Map.Entry<TopicPartition, PartitionReassignment> move : running.entrySet())
+                traffic.isStranded |= hasFailedDisk
+                        && move.getValue().addingReplicas().contains(broker)
+                        && !present.contains(move.getKey());
             for (Move move : incoming.getOrDefault(broker, List.of()))
                 traffic.arrived += Math.min(move.from.bytes, sizes.getOrDefault(move.name(), 0L));
         }
