@@ -42,8 +42,16 @@ fn culprit(pod: &Value) -> Option<&Value> {
     statuses.filter(|status| status["state"]["terminated"]["exitCode"] != 0).find(|status| status["ready"] != true)
 }
 
-/// Returns how a container has failed last.
-fn failure(container: &Value) -> Option<&Value> {
+/// Returns how a container has failed last, unless the pod has been Ready since.
+fn failure<'v>(pod: &Value, container: &'v Value) -> Option<&'v Value> {
+    /// The kubelet may restart a container a moment before it reports the pod as unready.
+    const DELAY_SECONDS: i64 = 10;
+    let readiness = items(&pod["status"], "conditions").find(|condition| condition["type"] == "Ready");
+    let unready_since = readiness.and_then(|condition| pod::seconds(text(condition, "/lastTransitionTime")));
+    let started = pod::seconds(text(container, "/state/running/startedAt"));
+    if started.is_some_and(|started| unready_since > Some(started + DELAY_SECONDS)) {
+        return None;
+    }
     let ends = [&container["state"]["terminated"], &container["lastState"]["terminated"]];
     // The kubelet reports `Unknown` after a restart of the node.
     ends.into_iter().find(|end| end["exitCode"].as_i64().is_some_and(|code| code != 0) && end["reason"] != "Unknown")
@@ -52,9 +60,10 @@ fn failure(container: &Value) -> Option<&Value> {
 /// Returns the log that [`of_pod`] needs, if any.
 pub fn log_source(pod: &Value) -> Option<LogSource<'_>> {
     let container = culprit(pod).filter(|_| !pod::is_stopping(pod))?;
-    let (is_running, failure) = (container["state"]["running"].is_object(), failure(container));
+    let (is_running, failure) = (container["state"]["running"].is_object(), failure(pod, container));
     let is_needed = failure.map_or(is_running, |end| end["reason"] != "OOMKilled");
-    is_needed.then(|| LogSource { container: text(container, "/name"), is_previous: is_running && failure.is_some() })
+    let is_previous = failure.is_some() && container["state"]["terminated"].is_null();
+    is_needed.then(|| LogSource { container: text(container, "/name"), is_previous })
 }
 
 /// Explains a pod that is not Ready.
@@ -89,7 +98,7 @@ fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
     let log = evidence.logs.get(pod::name(pod)).cloned().unwrap_or_default();
     let is_blocked =
         waiting.is_object() && !["CrashLoopBackOff", "PodInitializing"].contains(&text(waiting, "/reason"));
-    if let Some(end) = failure(container).filter(|_| !is_blocked) {
+    if let Some(end) = failure(pod, container).filter(|_| !is_blocked) {
         return of_failure(pod, container, end, &log, &evidence.events);
     }
     if waiting.is_object() {

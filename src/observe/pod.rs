@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kube_verdict::pod::items;
 use serde_json::Value;
+use time::{Date, Month};
 
 use super::rollout::has;
 use crate::manifest::json::text;
@@ -102,6 +103,14 @@ pub fn uses_zookeeper(pod: &Value) -> bool {
 pub fn node_id(pod: &Value) -> Option<u64> {
     let ordinal: u64 = name(pod).rsplit('-').next()?.parse().ok()?;
     ordinal.checked_add(env(pod, "CPGEN_FIRST_ID")?.parse().ok()?)
+}
+
+/// Reads a time of Kubernetes, such as `2026-01-31T12:00:00Z`.
+pub fn seconds(time: &str) -> Option<i64> {
+    let part = |start: usize| time.get(start..start + 2)?.parse::<u8>().ok();
+    let date =
+        Date::from_calendar_date(time.get(..4)?.parse().ok()?, Month::try_from(part(5)?).ok()?, part(8)?).ok()?;
+    Some(date.with_hms(part(11)?, part(14)?, part(17)?).ok()?.assume_utc().unix_timestamp())
 }
 
 /// A volume with data.

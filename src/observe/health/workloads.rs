@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use kube_verdict::pod::items;
 use serde::Serialize;
 use serde_json::Value;
-use time::{Date, Month};
 
 use super::{Findings, Problem};
 use crate::manifest::json::text;
@@ -103,7 +102,7 @@ fn of_pod(observation: &Observation, pod: &Value) -> Problem {
 fn note_restart(observation: &Observation, pod: &Value, findings: &mut Findings) {
     for status in items(&pod["status"], "containerStatuses") {
         let end = &status["lastState"]["terminated"];
-        let is_recent = seconds(text(end, "/finishedAt")).is_some_and(|time| observation.time - time < RECENT);
+        let is_recent = pod::seconds(text(end, "/finishedAt")).is_some_and(|time| observation.time - time < RECENT);
         if !is_recent || end["exitCode"] == 0 {
             continue;
         }
@@ -114,14 +113,6 @@ fn note_restart(observation: &Observation, pod: &Value, findings: &mut Findings)
             false => warning.cause(&format!("exit code {}", end["exitCode"])),
         });
     }
-}
-
-/// Reads a time of Kubernetes, such as `2026-01-31T12:00:00Z`.
-fn seconds(time: &str) -> Option<i64> {
-    let part = |start: usize| time.get(start..start + 2)?.parse::<u8>().ok();
-    let date =
-        Date::from_calendar_date(time.get(..4)?.parse().ok()?, Month::try_from(part(5)?).ok()?, part(8)?).ok()?;
-    Some(date.with_hms(part(11)?, part(14)?, part(17)?).ok()?.assume_utc().unix_timestamp())
 }
 
 /// Returns the Jobs that run or have failed. One is over when a later Job for the same work is complete or has failed too.
@@ -164,11 +155,16 @@ pub fn jobs(observation: &Observation, findings: &mut Findings) -> Fact<Jobs> {
             Some(Problem::default().cause(&cause).next(describe(observation, job)).advised())
         };
         let Some(found) = of_pod.or_else(of_controller).or(has_failed.then(Problem::default)) else { continue };
-        let (kind, text) =
-            if has_failed { ("job-failed", "this Job has failed") } else { ("job-stuck", "this Job does not get on") };
-        let fix = advice::about(&found.cause)
-            .map_or("Correct the cause. `cpgen apply` then runs the Job again.", |advice| advice.fix);
-        findings.problem(Problem::new(kind, name, text).cause(&found.cause).fix(fix).next(found.next));
+        let is_retrying = !has_failed && pods_of(job, &observation.pods).into_iter().any(pod::is_ready);
+        let (kind, text) = match (has_failed, is_retrying) {
+            (true, _) => ("job-failed", "this Job has failed"),
+            (false, true) => ("job-retries", "this Job runs again after a failure"),
+            (false, false) => ("job-stuck", "this Job is stuck"),
+        };
+        let usual = if has_failed { "Correct the cause. `cpgen apply` then runs the Job again." } else { "" };
+        let fix = advice::about(&found.cause).map_or(usual, |advice| advice.fix);
+        let finding = Problem::new(kind, name, text).cause(&found.cause).fix(fix).next(found.next);
+        if is_retrying { findings.warning(finding) } else { findings.problem(finding) }
     }
     Fact::Known(jobs)
 }

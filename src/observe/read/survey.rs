@@ -164,8 +164,8 @@ fn carry_out(kubectl: &dyn Kubectl, observation: &mut Observation, round: Round)
 
 /// Returns the script without comments and indentation, because kubectl sends it in a URL.
 fn script(tasks: &[String]) -> String {
-    let reads_settings = tasks.iter().any(|task| task.starts_with("metadata") || task.starts_with("znodes"));
-    let settings = if reads_settings { include_str!("settings.sh") } else { "" };
-    let lines = settings.lines().chain(include_str!("survey.sh").lines()).map(str::trim);
+    let optional = [("metadata ", include_str!("metadata.sh")), ("znodes ", include_str!("znodes.sh"))];
+    let needed = optional.into_iter().filter(|(function, _)| tasks.iter().any(|task| task.starts_with(function)));
+    let lines = needed.map(|(_, text)| text).chain([include_str!("survey.sh")]).flat_map(str::lines).map(str::trim);
     lines.filter(|line| !line.is_empty() && !line.starts_with('#')).collect::<Vec<_>>().join("\n")
 }

@@ -2,6 +2,8 @@
 # Each argument is a task: `FUNCTION NAME ARGUMENT`. All run at once. Each prints FUNCTION, NAME, its exit code and its output,
 # and ends each of these with a NUL, which no output can contain.
 export LC_ALL=C
+# shellcheck disable=SC2034 # for metadata.sh and znodes.sh
+properties='(leader|follower)\.replication\.throttled\.rate|replica\.alter\.log\.dirs\.io\.max\.bytes\.per\.second|cordoned\.log\.dirs'
 
 # talk HOST PORT REQUEST...: prints the replies, each from a connection of its own.
 talk() {
