@@ -54,6 +54,7 @@ mod security;
 mod server_properties;
 mod set_flags;
 mod statements;
+mod status;
 mod support;
 mod teams;
 mod templates;

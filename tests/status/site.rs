@@ -1,0 +1,258 @@
+//! A rendered platform that seems to run: its pods are made from the manifests, and are healthy until a test changes them.
+
+use std::collections::BTreeMap;
+use std::os::unix::fs::{PermissionsExt, symlink};
+use std::path::Path;
+use std::sync::{Arc, Mutex, MutexGuard};
+
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::peer::{Answers, serve};
+use crate::support::binary::{Folder, Run, finish};
+
+/// All that the script may run in a pod.
+const PROGRAMS: [&str; 9] = ["bash", "cat", "cut", "od", "stat", "tail", "timeout", "tr", "wc"];
+
+/// A `df` that reads the file `usage` on the disk.
+const DF: &str = "#!/bin/bash\necho 'Used Avail'\ncat \"${!#}/usage\" 2>/dev/null || echo '1073741824 9663676416'\n";
+
+pub const METADATA: &str = "var/lib/kafka/disk0/logs/__cluster_metadata-0";
+
+pub struct Site {
+    pub folder: Folder,
+    pub objects: Vec<Value>,
+    pub events: Vec<Value>,
+    /// The record and the Lease.
+    pub kept: Vec<Value>,
+    answers: BTreeMap<String, Arc<Mutex<Answers>>>,
+}
+
+impl Site {
+    /// Renders values for the platform `orders`.
+    pub fn of(values: &str) -> Site {
+        let folder = Folder::with(&[("values.yaml", values)]);
+        let rendered = folder.run(&["render", "--name", "orders", "-n", "streaming"]);
+        assert_eq!(rendered.code, 0, "{}", rendered.stderr);
+        Site::of_manifests(folder, &rendered.stdout)
+    }
+
+    pub fn of_manifests(folder: Folder, manifests: &str) -> Site {
+        for (path, script) in [("bin/kubectl", include_str!("kubectl.sh")), ("coreutils/df", DF)] {
+            folder.write(path, script);
+            std::fs::set_permissions(folder.0.join(path), PermissionsExt::from_mode(0o755)).unwrap();
+        }
+        for program in PROGRAMS {
+            let found =
+                ["/usr/bin", "/bin"].map(|bin| Path::new(bin).join(program)).into_iter().find(|path| path.exists());
+            symlink(found.unwrap(), folder.0.join("coreutils").join(program)).unwrap();
+        }
+        let mut site =
+            Site { folder, objects: Vec::new(), events: Vec::new(), kept: Vec::new(), answers: BTreeMap::new() };
+        for document in serde_yaml::Deserializer::from_str(manifests) {
+            let object = Value::deserialize(document).unwrap();
+            if object["kind"] == "StatefulSet" || object["kind"] == "Deployment" {
+                site.start(object);
+            }
+        }
+        site.elect();
+        site
+    }
+
+    fn start(&mut self, mut workload: Value) {
+        let (name, replicas) = (name(&workload).to_owned(), workload["spec"]["replicas"].as_u64().unwrap_or(1));
+        workload["metadata"]["namespace"] = json!("streaming");
+        workload["metadata"]["uid"] = json!(name);
+        workload["status"] = json!({ "replicas": replicas, "readyReplicas": replicas, "updatedReplicas": replicas, "availableReplicas": replicas });
+        for ordinal in 0..replicas {
+            let (name, mut pod) = (format!("{name}-{ordinal}"), workload["spec"]["template"].clone());
+            let creator = if workload["kind"] == "Deployment" { "ReplicaSet" } else { "StatefulSet" };
+            pod["kind"] = json!("Pod");
+            pod["metadata"]["name"] = json!(name);
+            pod["metadata"]["uid"] = json!(name);
+            pod["metadata"]["namespace"] = json!("streaming");
+            pod["metadata"]["ownerReferences"] = json!([{ "kind": creator, "name": workload["metadata"]["name"] }]);
+            for template in workload["spec"]["volumeClaimTemplates"].as_array().into_iter().flatten() {
+                let claim = format!("{}-{name}", self::name(template));
+                let volume = json!({ "name": self::name(template), "persistentVolumeClaim": { "claimName": claim } });
+                pod["spec"]["volumes"].as_array_mut().unwrap().push(volume);
+                let metadata = json!({ "name": claim, "namespace": "streaming", "labels": workload["spec"]["selector"]["matchLabels"] });
+                self.objects.push(json!({ "kind": "PersistentVolumeClaim", "metadata": metadata, "status": { "capacity": { "storage": "10Gi" } } }));
+            }
+            let answers = Arc::new(Mutex::new(healthy(&pod, ordinal)));
+            let (port, container) = (serve(&answers), &mut pod["spec"]["containers"][0]);
+            container["ports"]
+                .as_array_mut()
+                .into_iter()
+                .flatten()
+                .for_each(|entry| entry["containerPort"] = json!(port));
+            let status = json!({ "name": container["name"], "ready": true, "state": { "running": {} } });
+            pod["status"] = json!({ "phase": "Running", "podIP": "127.0.0.1", "conditions": [{ "type": "Ready", "status": "True" }], "containerStatuses": [status] });
+            for disk in [METADATA.to_owned(), METADATA.replace("disk0", "metadata")] {
+                self.write(&name, &format!("{disk}/00000000000000000000.log"), "");
+            }
+            self.answers.insert(name, answers);
+            self.objects.push(pod);
+        }
+        self.objects.push(workload);
+    }
+
+    /// Makes the first controller the leader, and tells brokers where ZooKeeper is.
+    fn elect(&mut self) {
+        let first =
+            |component: &str| self.objects.iter().find(|pod| pod["kind"] == "Pod" && self::component(pod) == component);
+        let brokers: Vec<&Value> =
+            self.objects.iter().filter(|pod| pod["kind"] == "Pod" && component(pod) == "kafka").collect();
+        if let Some(leader) = first("kraft").or(first("kafka")) {
+            for (mbean, value) in [("ActiveControllerCount", 1), ("ActiveBrokerCount", brokers.len() as u64)] {
+                self.controller(name(leader), mbean, value);
+            }
+        }
+        if let Some(server) = first("zookeeper") {
+            let port = &server["spec"]["containers"][0]["ports"][0]["containerPort"];
+            brokers.iter().for_each(|pod| {
+                self.write(name(pod), "tmp/server.properties", format!("zookeeper.connect=127.0.0.1:{port}\n"))
+            });
+        }
+    }
+
+    pub fn answers(&self, pod: &str) -> MutexGuard<'_, Answers> {
+        self.answers[pod].lock().unwrap()
+    }
+
+    pub fn controller(&self, pod: &str, name: &str, value: u64) {
+        self.answers(pod).mbeans.insert(format!("kafka.controller:name={name},type=KafkaController"), value);
+    }
+
+    pub fn replicas(&self, pod: &str, name: &str, value: u64) {
+        self.answers(pod).mbeans.insert(format!("kafka.server:name={name},type=ReplicaManager"), value);
+    }
+
+    pub fn object(&mut self, wanted: &str) -> &mut Value {
+        self.objects.iter_mut().find(|object| name(object) == wanted).unwrap_or_else(|| panic!("no {wanted}"))
+    }
+
+    /// Writes a file of a pod. `log` is its log.
+    pub fn write(&self, pod: &str, path: &str, content: impl AsRef<[u8]>) {
+        self.folder.write(&format!("pods/{pod}/{path}"), content);
+    }
+
+    /// Makes a pod unready, with this state of its container.
+    pub fn fail(&mut self, pod: &str, state: Value, last_state: Value) {
+        let status = &mut self.object(pod)["status"];
+        status["conditions"][0]["status"] = json!("False");
+        let name = status["containerStatuses"][0]["name"].clone();
+        status["containerStatuses"][0] =
+            json!({ "name": name, "ready": false, "state": state, "lastState": last_state });
+    }
+
+    pub fn crash(&mut self, pod: &str, log: &str) {
+        let waiting = json!({ "waiting": { "reason": "CrashLoopBackOff", "message": "back-off 10s" } });
+        self.fail(pod, waiting, json!({ "terminated": { "exitCode": 1, "reason": "Error" } }));
+        self.write(pod, "log", log);
+    }
+
+    pub fn warn(&mut self, kind: &str, name: &str, message: &str) {
+        let about = json!({ "kind": kind, "name": name, "uid": name });
+        self.events.push(json!({ "kind": "Event", "involvedObject": about, "message": message, "lastTimestamp": "2026-01-01T00:00:00Z" }));
+    }
+
+    /// Lets a call such as `exec` or `get-configmap` fail for lack of a right.
+    pub fn forbid(&self, call: &str, verb: &str, resource: &str) {
+        let plural = resource.split('.').next().unwrap();
+        let line = format!(
+            "Error from server (Forbidden): {resource} is forbidden: User \"ann\" cannot {verb} resource \"{plural}\" in API group \"\" in the namespace \"streaming\"\n"
+        );
+        self.folder.write(&format!("errors/{call}"), line);
+    }
+
+    /// Runs `cpgen status`.
+    pub fn run(&self, args: &[&str]) -> Run {
+        let is_labelled = |object: &&Value| object["metadata"]["labels"]["cpgen.dev/platform"].is_string();
+        let labelled: Vec<Value> = self.objects.iter().filter(is_labelled).cloned().collect();
+        let of_pods: Vec<Value> = self.objects.iter().filter(|object| !is_labelled(object)).cloned().collect();
+        for (first_kind, items) in
+            [("statefulset", &labelled), ("pod", &of_pods), ("event", &self.events), ("configmap", &self.kept)]
+        {
+            self.folder.write(&format!("lists/{first_kind}"), json!({ "kind": "List", "items": items }).to_string());
+        }
+        self.folder.write("calls", "");
+        let mut command = self.folder.command(&[&["status"], args].concat());
+        command.env("PATH", format!("{}/bin:/usr/bin:/bin", self.folder.0.display()));
+        finish(command, b"")
+    }
+
+    /// Returns the screen, after checking the exit code and its width.
+    pub fn screen(&self, code: i32) -> String {
+        let run = self.run(&["-n", "streaming"]);
+        assert_eq!(run.code, code, "{}{}", run.stdout, run.stderr);
+        assert!(run.stdout.lines().all(|line| line.chars().count() <= 80), "{}", run.stdout);
+        run.stdout
+    }
+
+    /// Returns the JSON of the platform, after checking the exit code.
+    pub fn json(&self, code: i32) -> Value {
+        let run = self.run(&["-n", "streaming", "-o", "json"]);
+        assert_eq!(run.code, code, "{}{}", run.stdout, run.stderr);
+        serde_json::from_str::<Value>(&run.stdout).unwrap()["platforms"][0].take()
+    }
+
+    /// Returns the kind and the cause of the first problem.
+    pub fn first_problem(&self) -> String {
+        let problem = &self.json(1)["problems"][0];
+        format!("{}: {}", problem["kind"].as_str().unwrap(), problem["cause"].as_str().unwrap())
+    }
+
+    pub fn calls(&self) -> Vec<String> {
+        self.folder.read("calls").lines().map(str::to_owned).collect()
+    }
+}
+
+fn name(object: &Value) -> &str {
+    object["metadata"]["name"].as_str().unwrap()
+}
+
+fn component(pod: &Value) -> &str {
+    pod["spec"]["containers"][0]["name"].as_str().unwrap()
+}
+
+fn healthy(pod: &Value, ordinal: u64) -> Answers {
+    let mut answers = Answers { connectors: json!({}), ..Answers::default() };
+    let mut add = |names: &[(&str, u64)], domain: &str, keys: &str| {
+        answers.mbeans.extend(names.iter().map(|(name, value)| (format!("kafka.{domain}:name={name},{keys}"), *value)));
+    };
+    if component(pod) == "kafka" {
+        add(&[("BrokerState", 3)], "server", "type=KafkaServer");
+        add(
+            &[
+                ("UnderReplicatedPartitions", 0),
+                ("UnderMinIsrPartitionCount", 0),
+                ("ReassigningPartitions", 0),
+                ("LeaderCount", 4 + ordinal * 3),
+            ],
+            "server",
+            "type=ReplicaManager",
+        );
+        add(&[("Size", (ordinal + 1) << 26)], "log", "partition=0,topic=payments,type=Log");
+    }
+    add(
+        &[
+            ("ActiveControllerCount", 0),
+            ("OfflinePartitionsCount", 0),
+            ("GlobalPartitionCount", 21),
+            ("FencedBrokerCount", 0),
+        ],
+        "controller",
+        "type=KafkaController",
+    );
+    add(&[("LogEndOffset", 900 - ordinal), ("Size", 1 << 20)], "log", "partition=0,topic=__cluster_metadata,type=Log");
+    answers.srvr = format!("Zxid: 0x100000020\nMode: {}\n", if ordinal == 0 { "leader" } else { "follower" });
+    answers.znodes = b"ZNOD\xff\xff\xff\x9bDONE".to_vec();
+    answers.metrics = match component(pod) {
+        "connect" => "kafka_connect_connect_worker_metrics_task_count 0.0\n",
+        "ksql" => "ksql_ksql_engine_query_stats_error_queries{ksql_service_id=\"orders\",} 0.0\n",
+        _ => "",
+    }
+    .to_owned();
+    answers
+}
