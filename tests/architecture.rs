@@ -264,7 +264,7 @@ fn components_are_the_folders_on_disk() {
         .unwrap()
         .map(|entry| entry.unwrap().file_name().to_str().unwrap().to_string())
         .collect();
-    assert!(drawn.remove("part") && drawn.remove("plugins") && drawn.remove("security"));
+    assert!(drawn.remove("part") && drawn.remove("plugins") && drawn.remove("security") && drawn.remove("shared"));
     assert_eq!(listed, drawn, "COMPONENTS and templates/");
     for component in COMPONENTS {
         let mut camel = String::new();
