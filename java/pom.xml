@@ -63,6 +63,19 @@
       <version>4.3.1</version>
       <scope>test</scope>
     </dependency>
+    <!-- A real Streams group, for the tests of failover. It has no state, and so needs no RocksDB. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams</artifactId>
+      <version>4.3.1</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.rocksdb</groupId>
+          <artifactId>rocksdbjni</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -131,6 +144,8 @@
                 <include>dev/cpgen/mirror/Guard*</include>
                 <include>dev/cpgen/mirror/Names*</include>
                 <include>dev/cpgen/mirror/Records*</include>
+                <include>dev/cpgen/mirror/Retention*</include>
+                <include>dev/cpgen/mirror/Syncs*</include>
                 <include>dev/cpgen/provision/**</include>
               </includes>
               <excludes>
@@ -167,11 +182,25 @@
                 <include>dev/cpgen/mirror/**</include>
                 <include>dev/cpgen/monitor/History*</include>
                 <include>dev/cpgen/monitor/Metric*</include>
+                <include>dev/cpgen/monitor/NewerGroups*</include>
                 <include>dev/cpgen/operations/Check*</include>
                 <include>dev/cpgen/provision/Shutdown*</include>
                 <include>dev/cpgen/provision/journal/Aborted*</include>
                 <include>dev/cpgen/provision/kind/Server*</include>
                 <include>dev/cpgen/provision/state/**</include>
+              </includes>
+              <excludes><exclude>dev/cpgen/mirror/CopyAdmin*</exclude></excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>connect</id>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>connect</classifier>
+              <includes>
+                <include>dev/cpgen/mirror/Copies*</include>
+                <include>dev/cpgen/mirror/CopyAdmin*</include>
+                <include>dev/cpgen/mirror/Retention*</include>
               </includes>
             </configuration>
           </execution>

@@ -114,6 +114,101 @@ fn mistakes_have_a_place_and_a_fix() {
     Objects::of(&values(json!({ "topics": { "orders": {} }, "mirrors": { "old": { "syncTopicConfigs": false } } })));
 }
 
+fn source_connector(own: Value) -> Value {
+    let objects = Objects::of(&values(own));
+    let mut state: Value = serde_json::from_str(objects.file("cp-provisioning-state-0", "state-0.json")).unwrap();
+    state["connectors"]["mirror-old-source"]["config"].take()
+}
+
+#[test]
+fn the_producer_of_the_copies_compresses_and_takes_large_records() {
+    let producer = |own: Value| {
+        let config = source_connector(own);
+        ["max.request.size", "buffer.memory", "compression.type"]
+            .map(|key| config[format!("producer.override.{key}")].as_str().unwrap_or("-").to_owned())
+    };
+    assert_eq!(producer(json!({})), ["33554432", "-", "zstd"]);
+    let brokers = json!({ "message.max.bytes": 50_000_000, "replica.fetch.max.bytes": 50_000_000 });
+    assert_eq!(producer(json!({ "kafka": { "config": brokers } })), ["50000000", "50000000", "zstd"]);
+    let own = json!({ "producer.override.max.request.size": 40_000_000, "producer.override.compression.type": "gzip" });
+    assert_eq!(producer(json!({ "mirrors": { "old": { "config": own } } })), ["40000000", "40000000", "gzip"]);
+    assert_eq!(producer(json!({ "connect": { "config": { "producer.compression.type": "lz4" } } }))[2], "-");
+}
+
+/// Returns the help of each finding.
+fn helps(own: Value) -> Vec<String> {
+    let run = cpgen(&["render", "-f", "-"], &values(own).to_string());
+    assert_eq!(run.code, 0, "{}", run.messages);
+    run.messages.lines().filter_map(|line| line.strip_prefix("help: ")).map(str::to_owned).collect()
+}
+
+#[test]
+fn a_client_setting_that_misses_its_client_gets_the_name_that_reaches_it() {
+    let of = |property: &str| helps(json!({ "mirrors": { "old": { "config": { property: 10_485_760 } } } }));
+    for prefix in
+        ["target.cluster.producer.", "target.producer.", "producer.", "target.producer.override.", "target.", ""]
+    {
+        assert_eq!(
+            of(&format!("{prefix}max.request.size")),
+            ["write `producer.override.max.request.size`"],
+            "{prefix}"
+        );
+    }
+    for prefix in ["source.cluster.consumer.", "consumer.override."] {
+        assert_eq!(of(&format!("{prefix}fetch.max.bytes")), ["write `source.consumer.fetch.max.bytes`"], "{prefix}");
+    }
+    for right in ["producer.override.max.request.size", "source.consumer.fetch.max.bytes", "consumer.fetch.max.bytes"] {
+        assert_eq!(of(right), [""; 0], "{right}");
+    }
+    let config = json!({ "connector.class": "MirrorSource", "target.producer.max.request.size": 10_485_760 });
+    let of_connector = helps(json!({ "connectors": { "copy": { "config": config } } }));
+    assert!(of_connector.contains(&"write `producer.override.max.request.size`".to_owned()), "{of_connector:?}");
+    assert!(!of_connector.concat().contains("message.max.bytes"), "{of_connector:?}");
+}
+
+#[test]
+fn workers_that_refuse_overrides_get_none_and_a_warning() {
+    let own = json!({ "connect": { "config": { "connector.client.config.override.policy": "None" } } });
+    let run = cpgen(&["render", "-f", "-"], &values(own.clone()).to_string());
+    assert!(run.messages.contains("mirror-client") && !run.messages.contains("the worker refuses"), "{}", run.messages);
+    assert!(helps(own).concat().contains("`producer.max.request.size`"));
+}
+
+#[test]
+fn a_property_that_keeps_retention_from_the_copies_gets_a_warning() {
+    for (property, value) in
+        [("forwarding.admin.class", "com.example.Admin"), ("config.properties.exclude", "retention.ms")]
+    {
+        let helps = helps(json!({ "mirrors": { "old": { "config": { property: value } } } }));
+        assert!(helps.len() == 1 && helps[0].contains("retention"), "{helps:?}");
+    }
+}
+
+#[test]
+fn the_values_own_only_the_properties_that_they_name_for_a_copy() {
+    let own = json!({
+        "mirrors": { "old": { "syncTopicConfigs": false, "excludedTopics": ["local"] } },
+        "topics": { "a": { "config": { "retention.ms": 86_400_000, "segment.ms": 3_600_000 } }, "local": { "config": { "retention.ms": -1 } } },
+    });
+    assert_eq!(source_connector(own.clone())["source.admin.cpgen.listed"], "a:retention.ms");
+    let objects = Objects::of(&values(own));
+    let state: Value = serde_json::from_str(objects.file("cp-provisioning-state-0", "state-0.json")).unwrap();
+    assert_eq!([&state["topics"]["a"]["copy"], &state["topics"]["local"]["copy"]], [&json!(true), &Value::Null]);
+    assert!(objects.get("Deployment", "cp-connect").to_string().contains("/etc/cpgen/mirror-admin"));
+}
+
+#[test]
+fn shortening_copies_is_a_risk_once() {
+    let folder = recipes();
+    folder.write("keeps.yaml", OLD);
+    folder.write("shortens.yaml", format!("{OLD}    shortenCopies: true\n"));
+    folder.write("later.yaml", format!("{OLD}    shortenCopies: true\n    tasks: 5\n"));
+    let diff = |old: &str, new: &str| folder.run(&["diff", old, new, "--fail-on", "risk"]);
+    let run = diff("keeps.yaml", "shortens.yaml");
+    assert!(run.code == 1 && run.stdout.contains("shorter-retention"), "{}", run.stdout);
+    assert_eq!([diff("shortens.yaml", "later.yaml").code, diff("shortens.yaml", "keeps.yaml").code], [0, 0]);
+}
+
 /// Returns the properties that the warnings ask for.
 fn missing(class: &str, mut config: Value, workers: &Value) -> Vec<String> {
     config["connector.class"] = class.into();

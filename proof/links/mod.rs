@@ -34,6 +34,8 @@ fn oldest(program: &str) -> Minor {
     match program {
         "provisioning" | "shared" => (3, 1),
         "mirroring" | "monitoring" | "operations" => (3, 3),
+        // Only the workers of a mirror get it.
+        "connect" => (3, 7),
         _ => (2, 6),
     }
 }
@@ -48,6 +50,7 @@ fn libraries(kafka: &'static str) -> Vec<[&'static str; 3]> {
     let jackson = JACKSONS[usize::from(minor(kafka) >= (4, 0))];
     let mut all = JACKSON_JARS.map(|name| ["com.fasterxml.jackson.core", name, jackson]).to_vec();
     all.push(["org.apache.kafka", "kafka-clients", kafka]);
+    all.push(["org.slf4j", "slf4j-api", "1.7.30"]);
     all.extend((minor(kafka) >= (3, 0)).then_some(["org.apache.kafka", "kafka-server-common", kafka]));
     all
 }

@@ -9,5 +9,6 @@ await_brokers
 export EXTRA_ARGS='-name connectDistributed'
 # The volume of Confluent's images for JDBC drivers and the like.
 export CLASSPATH="${CLASSPATH:-/etc/kafka-connect/jars/*}"
+[ ! -e /etc/cpgen/mirror-admin/cpgen.jar ] || CLASSPATH+=:/etc/cpgen/mirror-admin/cpgen.jar
 attach KAFKA
 exec connect-distributed /tmp/connect-distributed.properties

@@ -9,6 +9,7 @@ use super::derived::{
     refuse_derived, refuse_state, wait_env,
 };
 use super::{Component, License};
+use crate::model::mirror::equip_workers;
 use crate::model::part::expose::Expose;
 use crate::model::part::format::{Replicas, Seconds};
 use crate::model::part::http::{HttpLogins, HttpTls};
@@ -68,8 +69,8 @@ pub const COMPONENT: Component = Component {
     license: License::Enterprise,
     chart_name: "cp-kafka-connect",
     chart_ports: &[("rest", "kafka-connect")],
-    shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-program deployment horizontalpodautoscaler ingress \
-                       networkpolicy poddisruptionbudget service service-external service-headless serviceaccount",
+    shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-mirror configmap-program deployment \
+                       horizontalpodautoscaler ingress networkpolicy poddisruptionbudget service service-external service-headless serviceaccount",
     resolve,
 };
 
@@ -199,10 +200,7 @@ fn instance<'a>(
     }
     autoscale(context, &plan.section, &own.autoscaling, &mut instance, findings);
     let mut instance = finish_http(context, &plan, instance, kafka, config, &own.expose, findings);
-    for mirror in context.values.mirrors.values().filter(|mirror| mirror.cluster() == cluster) {
-        // Only the jars: connectors read their Secrets themselves.
-        mirror.source.security().equip(&[], &mut instance);
-    }
+    equip_workers(context.values, cluster, &mut instance);
     Plugins { key: "plugins", all: &own.plugins, is_flat: false }.install(context, &plan, &mut instance, findings);
     if http.tls.is_some() {
         instance.ports.push(NamedPort::new(WORKERS, WORKERS_PORT));

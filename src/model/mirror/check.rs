@@ -3,8 +3,9 @@
 use kube_verdict::source::{Finding, Findings, excerpt};
 
 use super::connectors::{FIXED, MARK, connector_names};
+use super::copies::{ADMIN_CLASS, takes_overrides};
 use super::names::{Names, problem};
-use super::{Mirror, MirrorState};
+use super::{Mirror, MirrorState, check_clients};
 use crate::model::component::kafka;
 use crate::model::external::check_kafka;
 use crate::model::part::format::short_label;
@@ -15,7 +16,8 @@ const FIRST: (u32, u32) = (7, 7);
 
 /// Beginnings of the properties that follow from the keys of a mirror.
 const DERIVED: &str = "name connector.class tasks.max topics groups transforms sync.topic.configs.enabled replication.policy \
-                       source.cluster.alias target.cluster.alias source.cluster.bootstrap target.cluster.bootstrap";
+                       source.cluster.alias target.cluster.alias source.cluster.bootstrap target.cluster.bootstrap \
+                       source.admin.cpgen target.admin.cpgen admin.cpgen";
 
 pub(crate) fn check(context: &Context, findings: &mut Findings) {
     for (name, mirror) in &context.values.mirrors {
@@ -29,6 +31,8 @@ pub(crate) fn check(context: &Context, findings: &mut Findings) {
             check_loop(context, name, mirror, findings);
             check_expressions(context, name, mirror, findings);
             check_config(context, name, mirror, findings);
+            check_clients(context, &path, &mirror.config, findings);
+            check_copies(context, name, mirror, findings);
         }
     }
     check_jars(context, findings);
@@ -136,6 +140,31 @@ fn check_config(context: &Context, name: &str, mirror: &Mirror, findings: &mut F
                 Finding::error("secret-in-connector", path.join("."), sentence, fix),
             );
         }
+    }
+}
+
+/// Warns of settings with which a copy keeps less than its source.
+fn check_copies(context: &Context, name: &str, mirror: &Mirror, findings: &mut Findings) {
+    if mirror.config.contains_key(ADMIN_CLASS) {
+        let sentence = "with another Admin client, copies do not get the retention that topics inherit in the source";
+        let fix = "remove it, or give each topic of the source its own `retention.ms` and `cleanup.policy`";
+        context.warning(findings, "mirror-client", &["mirrors", name, "config", ADMIN_CLASS], sentence, fix);
+    }
+    const EXCLUDE: &str = "config.properties.exclude";
+    if mirror.config.get(EXCLUDE).is_some_and(|list| list.contains("retention") || list.contains("cleanup")) {
+        let sentence = "a copy gets the retention of its source anyway, but a new one can lose old records until then";
+        let fix = "take retention out of this list; for another one, list the copy in `topics`, with `syncTopicConfigs: false`";
+        context.warning(findings, "mirror-client", &["mirrors", name, "config", EXCLUDE], sentence, fix);
+    }
+    let Some(workers) = mirror.workers(context.values).map(|workers| &workers.config) else { return };
+    let has_own = |key: &str| {
+        workers.contains_key(&format!("producer.{key}"))
+            || mirror.config.contains_key(&format!("producer.override.{key}"))
+    };
+    if !takes_overrides(workers) && !["max.request.size", "compression.type"].into_iter().all(has_own) {
+        let sentence = "the workers may refuse `producer.override.`, so the mirror fails at a record above 1 MiB, and does not compress";
+        let fix = "set `producer.max.request.size` and `producer.compression.type` in the `config` of the workers";
+        context.warning(findings, "mirror-client", &["mirrors", name], sentence, fix);
     }
 }
 

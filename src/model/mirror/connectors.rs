@@ -2,7 +2,7 @@
 
 use indexmap::IndexMap;
 
-use super::{Mirror, MirrorState, Names};
+use super::{Mirror, MirrorState, Names, copies};
 use crate::model::Values;
 use crate::model::component::connect;
 use crate::model::component::provisioning::{Connector, ConnectorState};
@@ -66,6 +66,11 @@ pub(crate) fn expand(values: &Values, kafka: &Kafka) -> Values {
             let class = format!("org.apache.kafka.connect.mirror.Mirror{kind}Connector");
             connector.config.shift_insert(0, "connector.class".into(), class);
             connector.config.insert("tasks.max".into(), if kind == "Source" { mirror.tasks.0 } else { 1 }.to_string());
+            if kind == "Source" {
+                for (key, value) in copies::properties(values, name, mirror) {
+                    connector.config.entry(key).or_insert(value);
+                }
+            }
             all.connectors.insert(own, connector);
         }
         let workers = match mirror.cluster() {
@@ -90,7 +95,7 @@ pub(crate) fn expand(values: &Values, kafka: &Kafka) -> Values {
 fn connector(values: &Values, kafka: &Kafka, name: &str, mirror: &Mirror) -> Connector {
     let mut config = Properties::default();
     config.set(MARK, name).set("source.cluster.alias", name).set("target.cluster.alias", format!("{name}-copy"));
-    for (key, names) in [("topics", Names::of_topics(values, mirror)), ("groups", Names::of_groups(mirror))] {
+    for (key, names) in [("topics", Names::of_topics(values, mirror)), ("groups", Names::of_synced_groups(mirror))] {
         config.set(key, names.included.join(",")).set(&format!("{key}.exclude"), names.excluded.join(","));
     }
     for (key, value) in FIXED.iter().chain(&DEFAULTS) {

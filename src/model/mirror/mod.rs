@@ -1,7 +1,9 @@
 //! The section `mirrors`: MirrorMaker 2 copies another Kafka into this platform.
 
 mod check;
+mod clients;
 mod connectors;
+mod copies;
 mod names;
 
 use indexmap::IndexMap;
@@ -16,7 +18,9 @@ use super::part::tls::ClientTls;
 use super::resolved::Security;
 use super::section::ExternalKafka;
 pub(crate) use check::check;
+pub(crate) use clients::check as check_clients;
 pub(crate) use connectors::{BYTES, ELIGIBLE, MARK, connector_names, expand};
+pub(crate) use copies::{SHORTEN, copy_matcher, equip_workers};
 pub(crate) use names::Names;
 
 /// A copy of another Kafka cluster. Topics keep their names.
@@ -31,22 +35,27 @@ pub struct Mirror {
     pub topics: Vec<String>,
     /// Topics to leave out, beside the internal ones of Kafka, Connect, ksqlDB, Confluent and cpgen.
     pub excluded_topics: Vec<String>,
-    /// The consumer groups whose offsets follow, as regular expressions.
+    /// The groups whose offsets follow, as regular expressions. Share groups, Streams groups and sink connectors get theirs in a
+    /// planned failover.
     pub groups: Vec<String>,
-    /// Groups to leave out, beside those of sink connectors, ksqlDB and console consumers.
+    /// Groups to leave out, beside those of ksqlDB and console consumers.
     pub excluded_groups: Vec<String>,
     /// Copy the topic of Schema Registry, so that schemas keep their ids. While the mirror runs, the registry of this platform
     /// is read-only.
     pub schemas: bool,
-    /// The copies follow the configuration of their source. `false`: `topics` may list them.
+    /// The copies follow the configuration of their source. `false`: `topics` may list them, and only retention, cleanup policy,
+    /// record size and compression follow, unless `topics` names them.
     pub sync_topic_configs: bool,
+    /// Copies that have records also follow a shorter retention or a compaction of their source, which deletes records. `false`:
+    /// their retention only grows.
+    pub shorten_copies: bool,
     /// The recovery point objective (RPO): alerts fire when records or offsets have no copy after this many seconds.
     pub rpo_seconds: Count,
     /// The Connect cluster that runs it: `main`, or a key of `connect.clusters`.
     pub connect: Option<String>,
     /// The most tasks that copy records.
     pub tasks: Count,
-    /// Further properties of its connectors: `producer.override.max.request.size: 10485760`.
+    /// Further properties of its connectors: `producer.override.compression.type: gzip`.
     pub config: IndexMap<String, String>,
 }
 
@@ -61,6 +70,7 @@ impl Default for Mirror {
             excluded_groups: Vec::new(),
             schemas: true,
             sync_topic_configs: true,
+            shorten_copies: false,
             rpo_seconds: Count(300),
             connect: None,
             tasks: Count(4),

@@ -18,7 +18,7 @@ const INTERNAL_TOPICS: [&str; 8] = [
     "_?cpgen.*",
 ];
 
-const INTERNAL_GROUPS: [&str; 5] = ["console-consumer-.*", "connect-.*", "__.*", "_confluent.*", "_?cpgen.*"];
+const INTERNAL_GROUPS: [&str; 4] = ["console-consumer-.*", "__.*", "_confluent.*", "_?cpgen.*"];
 
 /// Regular expressions for whole names.
 pub(crate) struct Names {
@@ -41,6 +41,14 @@ impl Names {
 
     pub fn of_groups(mirror: &Mirror) -> Names {
         Names::new(&mirror.groups, &INTERNAL_GROUPS, &mirror.excluded_groups)
+    }
+
+    /// Returns the groups that MirrorMaker moves. A sink of this platform may have the name of one in the source, and would skip
+    /// records, so only a failover moves those.
+    pub fn of_synced_groups(mirror: &Mirror) -> Names {
+        let mut names = Names::of_groups(mirror);
+        names.excluded.insert(1, "connect-.*".to_owned());
+        names
     }
 
     fn new(included: &[String], internal: &[&str], excluded: &[String]) -> Names {

@@ -1,8 +1,9 @@
-//! The properties file of MirrorMaker: its clusters, and the flows between them.
+//! The properties file of MirrorMaker: its clusters, and the flows between them. And the limits of its connectors.
 
-use super::{Fault, is_unknown};
+use super::{At, Fault, is_unknown};
 use crate::change::words::quoted;
 use crate::platform::Platform;
+use crate::platform::connector::Connector;
 use crate::platform::process::{Process, Program};
 
 const RULE: &str = "mirror-flow";
@@ -14,6 +15,13 @@ pub fn faults<'o>(process: &Process<'o>, _: &Platform<'o>) -> Vec<Fault<'o>> {
     }
     let flows = clusters(process).or_else(|| idle(process)).or_else(|| circle(process));
     [flows, offsets(process), patterns(process), copies(process)].into_iter().flatten().collect()
+}
+
+/// False for a size of requests that a connector of MirrorMaker is not bound by. Only `producer.override.` reaches the producer
+/// of the copies, and a mirror of cpgen raises the limit of each copy to that of its source.
+pub fn heeds_size(connector: &Connector, fault: &Fault) -> bool {
+    let reaches_copies = matches!(&fault.at, At::Property(name) if name.starts_with("producer.override."));
+    !connector.class().contains("Mirror") || reaches_copies && connector.process.get("cpgen.mirror").is_none()
 }
 
 /// Returns each property of a flow: its whole name, the source, the target, and the rest of the name.

@@ -26,7 +26,7 @@ pub fn faults<'o>(connector: &Connector<'o>, platform: &Platform<'o>) -> Vec<Fau
         faults.push(platform.brokers(broker).and_then(|brokers| replicas(connector, brokers)));
         faults.push(missing_topic(connector, broker, platform));
         faults.extend([
-            peers::size(process, broker, platform),
+            peers::size(process, broker, platform).filter(|fault| super::mirrors::heeds_size(connector, fault)),
             peers::limits(process, broker),
             peers::acks(process, broker),
         ]);

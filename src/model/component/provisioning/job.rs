@@ -148,7 +148,7 @@ fn sections(
     let schemas = schemas::wanted(scope);
     let referenced = referenced(&schemas, &shared.schemas);
     let mut sections = vec![
-        ("topics", topics::wanted(scope)),
+        ("topics", super::mirrors::with_copies(context, topics::wanted(scope))),
         ("users", users::wanted(context, scope, secrets)),
         ("connectors", connectors::wanted(scope)),
         ("schemas", schemas),

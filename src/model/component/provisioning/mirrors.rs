@@ -1,9 +1,10 @@
-//! Connectors of MirrorMaker 2 whose copies differ from the original.
+//! Connectors of MirrorMaker 2 whose copies differ from the original, and copies that `topics` lists.
 
 use kube_verdict::source::Findings;
+use serde_json::{Map, Value};
 
 use super::Connector;
-use crate::model::mirror::BYTES;
+use crate::model::mirror::{BYTES, MARK, check_clients, copy_matcher};
 use crate::model::resolved::Context;
 
 /// MirrorMaker's own launcher sets these converters. A Connect worker does not.
@@ -19,6 +20,9 @@ pub(super) fn check(context: &Context, path: &[&str], connector: &Connector, fin
     let copies = is("MirrorSource");
     if !copies && !is("MirrorCheckpoint") && !is("MirrorHeartbeat") {
         return;
+    }
+    if copies && !connector.config.contains_key(MARK) {
+        check_clients(context, path, &connector.config, findings);
     }
     let main = &context.values.connect;
     let workers = connector.connect.as_ref().and_then(|name| main.clusters.get(name)).unwrap_or(main);
@@ -46,6 +50,15 @@ pub(super) fn check(context: &Context, path: &[&str], connector: &Connector, fin
     if copies && !ISOLATION.into_iter().any(is_hidden) && level.is_none_or(|level| level.trim() != "read_committed") {
         warn(ISOLATION[0], "the mirror copies records of aborted transactions as valid ones", "read_committed");
     }
+}
+
+/// Marks the topics of a state on which the Job leaves the retention that a mirror has set.
+pub(super) fn with_copies(context: &Context, mut topics: Map<String, Value>) -> Map<String, Value> {
+    let is_copy = copy_matcher(context.values);
+    for (_, topic) in topics.iter_mut().filter(|(name, topic)| is_copy(name) && topic.get("absent").is_none()) {
+        topic["copy"] = true.into();
+    }
+    topics
 }
 
 /// Connect also takes the name of a plugin without its package, and without its suffix.

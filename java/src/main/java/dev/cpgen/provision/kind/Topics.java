@@ -1,5 +1,6 @@
 package dev.cpgen.provision.kind;
 
+import dev.cpgen.mirror.Retention;
 import dev.cpgen.provision.run.Change;
 import dev.cpgen.provision.run.Kind;
 import dev.cpgen.provision.run.Ledger;
@@ -143,8 +144,7 @@ final class Topics implements Kind {
 
     /** Sets what the values list, and resets other properties. Returns the topics for which that is safe. */
     private List<String> configure(Map<String, Map<String, TopicPlan.Property>> own) throws Exception {
-        Function<String, TopicPlan> planner =
-                name -> new TopicPlan(wanted.get(name).config, own.get(name), ledger.get(name).managed);
+        Function<String, TopicPlan> planner = name -> plan(name, own.get(name));
         List<String> doubtful = new ArrayList<>(own.keySet());
         doubtful.removeIf(name -> planner.apply(name).refusal().isEmpty());
         own.putAll(properties.own(doubtful, true));
@@ -162,6 +162,16 @@ final class Topics implements Kind {
         intend(safe);
         writer.change(changes, Map::size, configs::alter);
         return safe;
+    }
+
+    private TopicPlan plan(String name, Map<String, TopicPlan.Property> own) {
+        Topic topic = wanted.get(name);
+        Set<String> managed = ledger.get(name).managed;
+        Map<String, TopicPlan.Property> compared = new TreeMap<>(own);
+        if (Boolean.TRUE.equals(topic.copy))
+            for (String property : Retention.PROPERTIES)
+                if (!topic.config.containsKey(property) && !managed.contains(property)) compared.remove(property);
+        return new TopicPlan(topic.config, compared, managed);
     }
 
     /** Adds partitions, and returns the topics that have more now. */

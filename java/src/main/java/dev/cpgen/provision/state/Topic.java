@@ -7,4 +7,6 @@ public final class Topic extends Spec {
     public Integer partitions;
     public Short replicas;
     public Map<String, String> config = Map.of();
+    /** True for the copy of a mirror, which sets its retention. */
+    public Boolean copy;
 }
