@@ -38,6 +38,12 @@ final class Connectors implements Kind {
 
     private static final int RESTARTS = 3;
 
+    /** Workers get this class in the same apply as the first mirror, and may still be rolling. */
+    private static final String MIRROR_ADMIN = "Invalid value dev.cpgen.mirror.CopyAdmin";
+
+    private static final String OLD_WORKERS =
+            "a Connect worker does not have /etc/cpgen/mirror-admin/cpgen.jar in its CLASSPATH yet";
+
     private final Map<String, Connector> wanted;
     private final Map<String, Endpoint> endpoints;
     private final Map<String, Server> servers;
@@ -105,6 +111,7 @@ final class Connectors implements Kind {
         Answer answer = server.send(method, "/connectors" + path, body);
         // Workers are busy while they divide connectors among each other.
         if (answer.status == 409) throw new IOException(answer.message());
+        if (answer.status == 400 && answer.message().contains(MIRROR_ADMIN)) throw new IOException(OLD_WORKERS);
         return answer;
     }
 
@@ -155,10 +162,7 @@ final class Connectors implements Kind {
         ObjectNode config = Json.MAPPER.valueToTree(connector.config);
         config.put("name", name);
         String state = connector.state;
-        boolean rests = now.isMissingNode()
-                || now.at("/status/connector/state").asText().matches("STOPPED|PAUSED");
-        Optional<String> objection =
-                rests && state.equals("running") ? Guard.objection(connector.config, client) : Optional.empty();
+        Optional<String> objection = guard(name, now);
         if (objection.isPresent()) {
             report.refuse(name, objection.get());
             return;
@@ -193,6 +197,31 @@ final class Connectors implements Kind {
             if (!report.mayChange(name)) return;
         }
         steer(server, name, now.path("status"), state, isRecent);
+    }
+
+    /**
+     * Returns why a mirror must not start, or must not get other topics. While it rests, the record has the selection of its
+     * last run, which its configuration may have left.
+     */
+    private Optional<String> guard(String name, JsonNode now) {
+        Connector connector = wanted.get(name);
+        Set<String> selection = Guard.selection(connector.config::get);
+        if (selection.isEmpty()) return Optional.empty();
+        boolean rests = now.isMissingNode()
+                || now.at("/status/connector/state").asText().matches("STOPPED|PAUSED");
+        Set<String> live = Guard.selection(
+                property -> now.at("/info/config").path(property).textValue());
+        Set<String> recorded = ledger.get(name).managed;
+        Set<String> last =
+                now.isMissingNode() || live.isEmpty() ? Guard.NOTHING : rests && !recorded.isEmpty() ? recorded : live;
+        if (connector.state.equals("running") && (rests || !selection.equals(last))) {
+            Optional<String> objection = Guard.objection(connector.config, last, client);
+            if (objection.isPresent()) return objection;
+        }
+        Set<String> kept = connector.state.equals("running") ? Set.of() : last;
+        if (report.mayChange(name) && !kept.equals(recorded))
+            ledger.update(Set.of(name), (key, entry) -> entry.managed = new TreeSet<>(kept));
+        return Optional.empty();
     }
 
     /** Creates a connector that does not run before it should. Only Kafka 3.7 and newer can do so. */
@@ -243,6 +272,10 @@ final class Connectors implements Kind {
         String failure = state.equals("running") ? failure(status) : "";
         if (failure.isEmpty()) {
             if (isRecent) report.revisit(name);
+            return;
+        }
+        if (failure.contains(MIRROR_ADMIN)) {
+            report.await(name, OLD_WORKERS + ".");
             return;
         }
         int times = restarts.merge(name, 1, Integer::sum);
