@@ -63,11 +63,11 @@ fn choose(draft: &Draft, wanted: Option<&str>, state: MirrorState) -> Result<Str
     Err(draft.refuse(UNPLANNABLE, &["mirrors"], sentence, fix))
 }
 
-const DRILL: &str = "A Job checks that the connectors run, that records and offsets arrive within the RPO, and that users may \
-                     write here. It changes nothing, so this stage alone is a drill.";
+const DRILL: &str = "A Job checks that the connectors run, that records and offsets arrive within the RPO, that each copy \
+                     keeps what its source keeps, and that users may write here. It changes nothing, so this stage alone is a drill.";
 const LOSS: &str = "A Job reports the last copied record of each partition, and the groups without offsets. It changes nothing, so \
                     this stage alone is a drill.";
-const CATCH_UP: &str = "**Stop the producers of the source. When its consumers have no lag, stop them too.** A Job waits until the \
+const CATCH_UP: &str = "**Stop the producers of the source. When its consumers and sink connectors have no lag, stop them too.** A Job waits until the \
                         source has been quiet for 20 seconds, and its last committed records have a copy.";
 
 fn over(mut draft: Draft, name: &str, is_source_lost: bool, afterwards: &str) -> Result<Written, Findings> {
@@ -108,8 +108,8 @@ fn over(mut draft: Draft, name: &str, is_source_lost: bool, afterwards: &str) ->
     draft.finish("Fail over to this platform", afterwards)
 }
 
-const DRILL_BACK: &str = "A Job lists the topics that the next stage empties, and the records in them that were never copied to the \
-                          other platform. It changes nothing.";
+const DRILL_BACK: &str = "A Job lists the topics that the next stage empties, reads them on both platforms, and names the \
+                          records that the other one lacks. It changes nothing.";
 const EMPTY: &str = "A Job deletes the topics that the mirror will copy, with the offsets of their groups, and creates them again. The \
                      mirror starts at the beginning, so their records would otherwise be there twice.";
 

@@ -1,12 +1,11 @@
 package dev.cpgen.mirror;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -22,6 +21,8 @@ final class Copy {
 
     private final Side source;
     private final Side target;
+    private Map<TopicPartition, Fingerprint> lastOriginals;
+    private Map<TopicPartition, Fingerprint> lastCopies;
 
     Copy(Names names, Side source, Side target, Syncs log) {
         this.source = source;
@@ -47,21 +48,15 @@ final class Copy {
             else if (copies.get(topic) < count) reasons.add("the copy of topic " + topic + " lacks partitions");
         });
         if (!reasons.isEmpty()) return reasons;
-        Map<TopicPartition, Long> inSource = new HashMap<>();
-        Map<TopicPartition, Long> inCopy = new HashMap<>();
-        syncs.forEach((partition, sync) -> {
-            inSource.put(partition, sync.source);
-            inCopy.put(partition, sync.copy);
-        });
         Map<TopicPartition, Long> sourceEnds = source.records().ends(syncs.keySet());
         Map<TopicPartition, Long> copyEnds = target.records().ends(syncs.keySet());
-        Map<TopicPartition, Integer> originals = digests(source, inSource);
-        Map<TopicPartition, Integer> copied = digests(target, inCopy);
+        Map<TopicPartition, Fingerprint> originals = lastOriginals();
+        Map<TopicPartition, Fingerprint> copied = lastCopies();
         syncs.forEach((one, sync) -> {
             // Retention or compaction may have taken the record on either side.
             boolean differs = originals.containsKey(one)
                     && copied.containsKey(one)
-                    && !originals.get(one).equals(copied.get(one));
+                    && !originals.get(one).matches(copied.get(one));
             if (differs || sync.source >= sourceEnds.get(one) || sync.copy >= copyEnds.get(one))
                 reasons.add(
                         one
@@ -70,16 +65,24 @@ final class Copy {
         return reasons;
     }
 
-    /** Returns a hash of the record at each offset, where there still is one. */
-    private static Map<TopicPartition, Integer> digests(Side side, Map<TopicPartition, Long> offsets) {
-        Map<TopicPartition, Integer> all = new HashMap<>();
-        side.records().scan(offsets, record -> {
-            TopicPartition partition = Records.of(record);
-            if (record.offset() == offsets.get(partition))
-                all.put(partition, Objects.hash(Arrays.hashCode(record.key()), Arrays.hashCode(record.value())));
-            return false;
-        });
-        return all;
+    /** Returns the record of each partition's last sync, where the source still has it. */
+    Map<TopicPartition, Fingerprint> lastOriginals() {
+        if (lastOriginals == null) lastOriginals = synced(source, sync -> sync.source);
+        return lastOriginals;
+    }
+
+    /** Returns the same for the copy. */
+    Map<TopicPartition, Fingerprint> lastCopies() {
+        if (lastCopies == null) lastCopies = synced(target, sync -> sync.copy);
+        return lastCopies;
+    }
+
+    private Map<TopicPartition, Fingerprint> synced(Side side, ToLongFunction<Syncs.Sync> offset) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        syncs.forEach((partition, sync) -> offsets.put(partition, offset.applyAsLong(sync)));
+        Map<TopicPartition, Fingerprint> found = Fingerprint.first(side.records(), offsets);
+        found.entrySet().removeIf(record -> record.getValue().offset != offsets.get(record.getKey()));
+        return found;
     }
 
     /** Returns a reason for each copy that had records behind the last one of its source, before this look began. */

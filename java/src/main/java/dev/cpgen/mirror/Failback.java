@@ -6,17 +6,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** A former source is emptied, so that it can copy the platform that has taken over. */
+/**
+ * A former source is emptied, so that it can copy the platform that has taken over.
+ *
+ * <p>It deletes only topics that no group of any kind reads and nobody writes to, and whose records it has just found on the other
+ * platform, under a retention that is no shorter. `discardsUncopied` waives the last two.
+ */
 final class Failback {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String NOT_NOW = "Nothing was deleted";
 
     private final Work work;
@@ -26,12 +32,15 @@ final class Failback {
     private final Side target;
 
     private final Quiet quiet;
+    /** For how long it waits until clients have stopped. */
+    private final Duration patience;
 
     Failback(Work work, Side source, Side target, Duration quietTime) {
         this.work = work;
         this.source = source;
         this.target = target;
-        quiet = new Quiet(target, "this platform", quietTime);
+        quiet = new Quiet(target, "this platform", group -> true, quietTime);
+        patience = quietTime.multipliedBy(6);
     }
 
     /** Returns the topics of this platform that the mirror will write to. */
@@ -48,20 +57,41 @@ final class Failback {
             List<String> reasons = new Connectors(work).notIn("STOPPED");
             topics.clear();
             topics.putAll(topics());
-            reasons.addAll(quiet.reasons(work.groups, topics));
+            reasons.addAll(quiet.reasons(topics));
             if (!reasons.isEmpty()) return reasons;
             List<String> uncopied = uncopied(topics);
-            if (work.discardsUncopied) uncopied.forEach(one -> System.out.println("To discard: " + one));
-            else Steps.refuse(uncopied, NOT_NOW + ". Save these records, and plan again with --discard-uncopied");
+            List<String> shorter = shorter(topics.keySet());
+            if (work.discardsUncopied) {
+                uncopied.forEach(gap -> System.out.println("To discard: " + gap));
+                shorter.forEach(shortfall -> System.out.println("WARNING: " + shortfall));
+            } else {
+                String remedy = uncopied.isEmpty()
+                        ? ". Let the other platform keep as much, or plan again with --discard-uncopied"
+                        : ". Save these records, and plan again with --discard-uncopied";
+                uncopied.addAll(shorter);
+                Steps.refuse(uncopied, NOT_NOW + remedy);
+            }
             System.out.println("To empty: " + (topics.isEmpty() ? "nothing" : String.join(", ", topics.keySet())));
             return reasons;
         };
-        Steps.refuse(Check.await(check, PATIENCE), NOT_NOW);
+        Steps.refuse(Check.await(check, patience), NOT_NOW);
         return topics;
     }
 
+    /** Returns the topics of which the other platform is going to delete records that this one keeps. */
+    private List<String> shorter(Set<String> topics) throws ExecutionException, InterruptedException {
+        Map<String, Retention> here = target.retention(topics);
+        List<String> reasons = new ArrayList<>();
+        source.retention(topics).forEach((topic, there) -> {
+            List<String> shortfalls = there.shortfalls(here.get(topic));
+            if (!shortfalls.isEmpty())
+                reasons.add("on the other platform, topic " + topic + " has " + String.join(", ", shortfalls));
+        });
+        return reasons;
+    }
+
     /** Returns where this platform has records that may be nowhere else. */
-    private List<String> uncopied(Map<String, Integer> topics) {
+    private List<String> uncopied(Map<String, Integer> topics) throws ExecutionException, InterruptedException {
         Optional<Instant> promoted = target.fencedAt(work.name);
         Optional<String> successor = mirrorOfSource();
         boolean isReplaced = successor
@@ -71,22 +101,36 @@ final class Failback {
         if (promoted.isPresent() && !isReplaced)
             throw new Refusal(
                     NOT_NOW + ": this platform took over last, at " + promoted.get() + ". Fail back on the other one");
+        Set<TopicPartition> partitions = new HashSet<>(Records.partitions(topics));
+        if (!isReplaced) checkNotCopied(partitions);
+        Map<TopicPartition, Syncs.Sync> syncs =
+                isReplaced ? new Syncs(successor.get()).read(source.records()) : new HashMap<>();
+        syncs.keySet().retainAll(partitions);
+        syncs.keySet().retainAll(new HashSet<>(Records.partitions(source.topics(work.topics))));
+        List<Comparison.Gap> gaps = lostCopies(syncs, target.retention(topics.keySet()));
         Map<TopicPartition, Long> next = new HashMap<>();
-        Records.partitions(topics).forEach(one -> next.put(one, 0L));
-        if (!isReplaced) checkNotCopied(next.keySet());
-        if (isReplaced) {
-            new Syncs(successor.get())
-                    .read(source.records())
-                    .forEach((one, sync) -> next.replace(one, sync.source + 1));
+        for (TopicPartition partition : partitions)
+            next.put(partition, syncs.containsKey(partition) ? syncs.get(partition).source + 1 : 0);
+        Map<TopicPartition, Long> ends = target.records().ends(partitions);
+        Fingerprint.first(target.records(), next)
+                .forEach((partition, first) -> gaps.add(new Comparison.Gap(partition, first, ends.get(partition) - 1)));
+        return gaps.stream().map(Comparison.Gap::toString).sorted().collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** An offset sync says only that a record was copied once. Returns those that the other platform does not have now. */
+    private List<Comparison.Gap> lostCopies(Map<TopicPartition, Syncs.Sync> syncs, Map<String, Retention> retention) {
+        List<Comparison.Gap> gaps = new ArrayList<>();
+        Map<TopicPartition, Fingerprint> firsts =
+                Fingerprint.first(target.records(), target.records().starts(syncs.keySet()));
+        firsts.entrySet().removeIf(first -> first.getValue().offset > syncs.get(first.getKey()).source);
+        System.out.println("Comparing the records of " + firsts.size() + " partitions with the other platform.");
+        try (Comparison comparison = new Comparison(target, source)) {
+            firsts.forEach((partition, first) -> gaps.addAll(
+                    retention.get(partition.topic()).compacts()
+                            ? comparison.ofKeys(partition, first, syncs.get(partition))
+                            : comparison.ofRecords(partition, first, syncs.get(partition))));
         }
-        Map<TopicPartition, Long> ends = target.records().ends(next.keySet());
-        List<String> found = new ArrayList<>();
-        target.records()
-                .first(next)
-                .forEach((one, record) -> found.add(one + " may have no copy from offset " + record.offset() + " to "
-                        + (ends.get(one) - 1) + ", which begins at " + Instant.ofEpochMilli(record.timestamp())));
-        found.sort(null);
-        return found;
+        return gaps;
     }
 
     /** Refuses to turn an original into a copy of its own copy. */
@@ -124,11 +168,11 @@ final class Failback {
             return List.of();
         });
         Steps.refuse(
-                Check.await(() -> quiet.reasons(work.groups, topics()), Duration.ZERO),
+                Check.await(() -> quiet.reasons(topics()), Duration.ZERO),
                 NOT_NOW + ": the topics have changed since their check. Stop their clients, and run this stage again");
         Check.await(() -> {
             for (Map.Entry<String, Map<TopicPartition, Long>> group :
-                    target.offsets(work.groups, names).entrySet())
+                    target.offsets(target.consumerGroups(group -> true), names).entrySet())
                 target.admin()
                         .deleteConsumerGroupOffsets(
                                 group.getKey(), group.getValue().keySet())

@@ -1,6 +1,7 @@
 package dev.cpgen.mirror;
 
 import dev.cpgen.operations.Check;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** The target of a mirror takes the place of its source. */
@@ -19,32 +19,36 @@ final class Failover {
     private final Side source;
     private final Side target;
     private final Syncs syncs;
+    private final Parity parity;
     private final Quiet quiet;
 
-    Failover(Work work, Side source, Side target) {
+    Failover(Work work, Side source, Side target, Duration quietTime) {
         this.work = work;
         this.source = source;
         this.target = target;
         syncs = new Syncs(work.name);
-        quiet = new Quiet(source, "the source");
+        parity = new Parity(source, target);
+        quiet = new Quiet(source, "the source", work.groups::has, quietTime);
     }
 
-    private Copy look() {
+    Copy look() {
         return new Copy(work.topics, source, target, syncs);
     }
 
     /** Returns what keeps the copy from being the whole source. */
-    private List<String> gaps(Copy copy) throws ExecutionException, InterruptedException {
+    List<String> gaps(Copy copy) throws ExecutionException, InterruptedException {
         Set<String> reasons = new TreeSet<>(copy.faults());
+        if (reasons.isEmpty()) reasons.addAll(parity.faults(copy));
         if (copy.topics.isEmpty()) reasons.add("the login of the mirror sees no topic in the source");
         copy.uncopied.keySet().forEach(one -> reasons.add("topic " + one.topic() + " has records without a copy"));
-        reasons.addAll(target.consumers(work.groups, copy.topics.keySet(), "the copy"));
+        reasons.addAll(new Groups(source, work.groups::has, copy.topics.keySet()).unfitFor(target));
+        reasons.addAll(new Groups(target, work.groups::has, copy.topics.keySet()).consumers("the copy"));
         return new ArrayList<>(reasons);
     }
 
     void catchUp() throws InterruptedException {
         Check.await(() -> {
-            List<String> reasons = quiet.reasons(work.groups, source.topics(work.topics));
+            List<String> reasons = quiet.reasons(source.topics(work.topics));
             if (!reasons.isEmpty()) return reasons;
             Copy copy = look();
             reasons = gaps(copy);
@@ -66,9 +70,9 @@ final class Failover {
     /** Returns the copy, which the stopped mirror has left complete. */
     private Copy whole(String remedy) throws ExecutionException, InterruptedException {
         Copy copy = look();
-        List<String> reasons = quiet.clients(work.groups, copy.topics);
+        List<String> reasons = quiet.clients(copy.topics);
         reasons.addAll(gaps(copy));
-        Steps.refuse(reasons, "Clients have come back while the mirror stopped. " + remedy);
+        Steps.refuse(reasons, "The stopped mirror has left no complete copy, or clients have come back. " + remedy);
         return copy;
     }
 
@@ -89,25 +93,22 @@ final class Failover {
     }
 
     private void setOffsets(Copy copy) throws ExecutionException, InterruptedException {
-        Map<String, Map<TopicPartition, Long>> translated = target.offsets(work.groups, copy.topics.keySet());
+        Map<String, Map<TopicPartition, Long>> translated = target.syncedOffsets(work.groups, copy.topics.keySet());
         Map<TopicPartition, Long> starts = target.records().starts(copy.partitions);
-        for (Map.Entry<String, Map<TopicPartition, Long>> group :
-                source.offsets(work.groups, copy.topics.keySet()).entrySet()) {
+        Groups groups = new Groups(source, work.groups::has, copy.topics.keySet());
+        for (Map.Entry<String, Map<TopicPartition, Long>> group : groups.offsets.entrySet()) {
             Map<TopicPartition, Long> known = translated.getOrDefault(group.getKey(), Map.of());
-            Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+            Map<TopicPartition, Long> offsets = nextRecords(group.getValue(), copy);
             long behind = 0;
             for (Map.Entry<TopicPartition, Long> own : group.getValue().entrySet()) {
                 TopicPartition partition = own.getKey();
                 Syncs.Sync last = copy.syncs.get(partition);
-                long offset =
-                        finalOffset(own.getValue(), last, known.get(partition), starts.getOrDefault(partition, 0L));
-                offsets.put(partition, new OffsetAndMetadata(offset));
-                if (last != null) behind += Math.max(0, last.copy + 1 - offset);
+                offsets.putIfAbsent(
+                        partition,
+                        finalOffset(own.getValue(), last, known.get(partition), starts.getOrDefault(partition, 0L)));
+                if (last != null) behind += Math.max(0, last.copy + 1 - offsets.get(partition));
             }
-            target.admin()
-                    .alterConsumerGroupOffsets(group.getKey(), offsets)
-                    .all()
-                    .get();
+            groups.setIn(target, group.getKey(), offsets);
             System.out.println("group " + group.getKey()
                     + (behind == 0
                             ? ": at the end, repeats nothing"
@@ -115,8 +116,17 @@ final class Failover {
         }
     }
 
+    /** Returns where the copy has the record that a group with lag would read next, unless it was deleted there. */
+    private Map<TopicPartition, Long> nextRecords(Map<TopicPartition, Long> committed, Copy copy) {
+        Map<TopicPartition, Long> lagging = new HashMap<>(committed);
+        lagging.entrySet()
+                .removeIf(own ->
+                        !copy.syncs.containsKey(own.getKey()) || own.getValue() > copy.syncs.get(own.getKey()).source);
+        return Fingerprint.find(target.records(), Fingerprint.first(source.records(), lagging));
+    }
+
     /**
-     * Returns the offset in the copy for one in the source. It never skips a record.
+     * Returns the offset in the copy for one in the source, without reading records. It never skips a record.
      *
      * @param last the last record of the partition, or null
      * @param translated what MirrorMaker has set, or null. It is too high if the group has been rewound since

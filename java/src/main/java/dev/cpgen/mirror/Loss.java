@@ -26,7 +26,7 @@ final class Loss {
         Set<String> groups = new Connectors(work).groups();
         work.groups.included.stream().filter(name -> name.matches("[\\w-]+")).forEach(groups::add);
         Map<String, Integer> topics = target.topics(work.topics);
-        Map<String, Map<TopicPartition, Long>> offsets = target.offsets(work.groups, topics.keySet());
+        Map<String, Map<TopicPartition, Long>> offsets = target.syncedOffsets(work.groups, topics.keySet());
         groups.addAll(offsets.keySet());
         Set<TopicPartition> filled = printRecords();
         for (String group : groups) {
@@ -43,7 +43,9 @@ final class Loss {
                                 + ", so its auto.offset.reset decides");
             else System.out.println("group " + group + ": has offsets, and may repeat records");
         }
-        System.out.println("A group that is not named has no offsets.");
+        System.out.println(
+                "A group that is not named has no offsets. That includes sink connectors and Streams groups, and"
+                        + " share groups, which skip all copied records unless their share.auto.offset.reset is earliest.");
         return List.of();
     }
 

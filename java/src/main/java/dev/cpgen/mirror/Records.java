@@ -2,6 +2,7 @@ package dev.cpgen.mirror;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -9,9 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -27,14 +30,18 @@ final class Records implements AutoCloseable {
 
     private final Consumer<byte[], byte[]> consumer;
 
+    /** Often only the first record of each of thousands of partitions is wanted. */
     Records(Properties client) {
+        this(client, 64 << 10);
+    }
+
+    Records(Properties client, int bytesOfPartition) {
         Properties own = new Properties();
         own.putAll(client);
         own.put("isolation.level", "read_committed");
         own.put("auto.offset.reset", "earliest");
         own.put("allow.auto.create.topics", "false");
-        // Often only the first record of each of thousands of partitions is wanted.
-        own.put("max.partition.fetch.bytes", "65536");
+        own.put("max.partition.fetch.bytes", Integer.toString(bytesOfPartition));
         own.put("fetch.max.bytes", "8388608");
         own.put("fetch.max.wait.ms", "100");
         consumer = new KafkaConsumer<>(own, new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -62,6 +69,33 @@ final class Records implements AutoCloseable {
     /** Returns the last stable offsets. */
     Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
         return consumer.endOffsets(partitions);
+    }
+
+    /** Returns the offset of the first record that is not older than a time, for the partitions that have one. */
+    Map<TopicPartition, Long> since(Map<TopicPartition, Long> times) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        consumer.offsetsForTimes(times).forEach((partition, found) -> {
+            if (found != null) offsets.put(partition, found.offset());
+        });
+        return offsets;
+    }
+
+    /** Returns the records of a partition one by one, and null at its present end. It lasts until the next read. */
+    Supplier<ConsumerRecord<byte[], byte[]>> reader(TopicPartition partition, long from) {
+        long end = ends(List.of(partition)).get(partition);
+        consumer.unsubscribe();
+        consumer.assign(List.of(partition));
+        consumer.seek(partition, from);
+        Queue<ConsumerRecord<byte[], byte[]>> fetched = new ArrayDeque<>();
+        return () -> {
+            long begin = System.nanoTime();
+            while (fetched.isEmpty() && consumer.position(partition) < end) {
+                if (System.nanoTime() - begin > PATIENCE_NANOS)
+                    throw new TimeoutException(partition + " cannot be read");
+                consumer.poll(Duration.ofMillis(100)).forEach(fetched::add);
+            }
+            return fetched.poll();
+        };
     }
 
     /** Reads each partition from an offset, until its present end or until `wantsMore` is false. */

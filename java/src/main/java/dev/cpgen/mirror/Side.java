@@ -2,6 +2,7 @@ package dev.cpgen.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.cpgen.common.Refusal;
 import dev.cpgen.operations.Check;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -52,6 +54,11 @@ final class Side {
         return records;
     }
 
+    /** Returns a new client that reads whole partitions. */
+    Records bulkReader() {
+        return new Records(client, 4 << 20);
+    }
+
     /** Returns the number of partitions of each selected topic. */
     Map<String, Integer> topics(Names names) {
         Map<String, Integer> all = records().topics();
@@ -69,13 +76,54 @@ final class Side {
         return ends;
     }
 
-    /** Returns the offsets that the selected groups have in these topics. A group without any is left out. */
-    Map<String, Map<TopicPartition, Long>> offsets(Names groups, Set<String> topics)
+    /** Returns the effective retention of these topics. */
+    Map<String, Retention> retention(Set<String> topics) throws ExecutionException, InterruptedException {
+        Map<String, Retention> all = new TreeMap<>();
+        for (List<String> batch : Copies.batches(topics))
+            admin().describeConfigs(Copies.resources(batch))
+                    .all()
+                    .get()
+                    .forEach((topic, config) -> all.put(topic.name(), new Retention(config)));
+        for (String topic : topics)
+            if (!all.get(topic).isKnown())
+                throw new Refusal("The brokers at " + client.get("bootstrap.servers")
+                        + " do not show the retention of topic " + topic
+                        + ", so it cannot be compared. `cpgen plan failover --source-lost` does not ask the source");
+        return all;
+    }
+
+    /** Returns the bytes of the largest replica of a partition. */
+    long size(TopicPartition partition) throws ExecutionException, InterruptedException {
+        List<Integer> brokers = new ArrayList<>();
+        admin().describeTopics(List.of(partition.topic()))
+                .allTopicNames()
+                .get()
+                .get(partition.topic())
+                .partitions()
+                .get(partition.partition())
+                .isr()
+                .forEach(broker -> brokers.add(broker.id()));
+        return admin().describeLogDirs(brokers).allDescriptions().get().values().stream()
+                .flatMap(disks -> disks.values().stream())
+                .map(disk -> disk.replicaInfos().get(partition))
+                .mapToLong(replica -> replica == null ? 0 : replica.size())
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the names of consumer groups. {@link Groups} knows the other kinds too. */
+    Set<String> consumerGroups(Predicate<String> isWanted) throws ExecutionException, InterruptedException {
+        Set<String> names = new TreeSet<>();
+        admin().listConsumerGroups().all().get().forEach(group -> names.add(group.groupId()));
+        names.removeIf(isWanted.negate());
+        return names;
+    }
+
+    /** Returns the offsets that these consumer groups have in these topics. A group without any is left out. */
+    Map<String, Map<TopicPartition, Long>> offsets(Set<String> groups, Set<String> topics)
             throws ExecutionException, InterruptedException {
         Map<String, ListConsumerGroupOffsetsSpec> request = new HashMap<>();
-        admin().listConsumerGroups().all().get().stream()
-                .filter(group -> groups.has(group.groupId()))
-                .forEach(group -> request.put(group.groupId(), new ListConsumerGroupOffsetsSpec()));
+        groups.forEach(group -> request.put(group, new ListConsumerGroupOffsetsSpec()));
         Map<String, Map<TopicPartition, Long>> all = new TreeMap<>();
         if (request.isEmpty()) return all;
         admin().listConsumerGroupOffsets(request)
@@ -88,16 +136,10 @@ final class Side {
         return all;
     }
 
-    /** Returns a reason for each selected group that has members, and offsets in these topics. */
-    List<String> consumers(Names groups, Set<String> topics, String place)
+    /** Returns the offsets of the groups that MirrorMaker translates. */
+    Map<String, Map<TopicPartition, Long>> syncedOffsets(Names groups, Set<String> topics)
             throws ExecutionException, InterruptedException {
-        List<String> reasons = new ArrayList<>();
-        Set<String> known = offsets(groups, topics).keySet();
-        if (known.isEmpty()) return reasons;
-        new TreeMap<>(admin().describeConsumerGroups(known).all().get()).forEach((group, description) -> {
-            if (!description.members().isEmpty()) reasons.add("group " + group + " has consumers in " + place);
-        });
-        return reasons;
+        return offsets(consumerGroups(group -> groups.has(group) && !Groups.isOfSink(group)), topics);
     }
 
     /** Returns when a failover has ended a mirror into this cluster, if one has. */

@@ -24,13 +24,13 @@ public final class Steps {
                 else new Drill(work, source, target).run();
                 break;
             case "catch-up":
-                new Failover(work, source, target).catchUp();
+                new Failover(work, source, target, Quiet.TIME).catchUp();
                 break;
             case "stop":
-                new Failover(work, source, target).stop();
+                new Failover(work, source, target, Quiet.TIME).stop();
                 break;
             case "promote":
-                new Failover(work, source, target).promote();
+                new Failover(work, source, target, Quiet.TIME).promote();
                 break;
             case "drill-back":
                 new Failback(work, source, target, Quiet.TIME).drill();

@@ -107,8 +107,8 @@ final class Watch {
     }
 
     private Metric checkpointAge(Copy copy, long now) throws ExecutionException, InterruptedException {
-        Map<String, Map<TopicPartition, Long>> groups = source.offsets(work.groups, copy.topics.keySet());
-        Map<String, Map<TopicPartition, Long>> copied = target.offsets(work.groups, copy.topics.keySet());
+        Map<String, Map<TopicPartition, Long>> groups = source.syncedOffsets(work.groups, copy.topics.keySet());
+        Map<String, Map<TopicPartition, Long>> copied = target.syncedOffsets(work.groups, copy.topics.keySet());
         checkpoints.keySet().retainAll(groups.keySet());
         Metric metric =
                 new Metric("cpgen_mirror_checkpoint_age_seconds", "gauge", "Age of the offsets of a group in the copy");

@@ -12,24 +12,15 @@ import dev.cpgen.operations.Check;
 import dev.cpgen.provision.state.Endpoint;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import kafka.server.KafkaConfig;
-import kafka.server.KafkaRaftServer;
-import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Empties topics of a real broker, which plays both sides. */
 @Timeout(300)
 class FailbackTest {
-    private static KafkaRaftServer broker;
+    private static Broker broker;
     private static HttpServer connect;
     private static Side side;
     /** Runs when the Job resets the connector: after its check, and before it deletes. */
@@ -47,9 +38,8 @@ class FailbackTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        Properties client = new Properties();
-        client.put("bootstrap.servers", startBroker(folder));
-        side = new Side(client, "");
+        broker = new Broker(folder);
+        side = broker.side;
         connect = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         connect.createContext("/", exchange -> {
             try {
@@ -65,38 +55,10 @@ class FailbackTest {
         connect.start();
     }
 
-    private static String startBroker(Path folder) throws Exception {
-        String clients;
-        String controller;
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (var one = new ServerSocket(0, 1, loopback);
-                var other = new ServerSocket(0, 1, loopback)) {
-            clients = "127.0.0.1:" + one.getLocalPort();
-            controller = "127.0.0.1:" + other.getLocalPort();
-        }
-        String text = """
-                node.id=1
-                process.roles=broker,controller
-                controller.quorum.voters=1@%2$s
-                controller.listener.names=CONTROLLER
-                listeners=PLAINTEXT://%1$s,CONTROLLER://%2$s
-                log.dirs=%3$s/logs
-                log.cleaner.dedupe.buffer.size=2000000
-                auto.create.topics.enable=false
-                """.formatted(clients, controller, folder);
-        String file =
-                Files.writeString(folder.resolve("server.properties"), text).toString();
-        StorageTool.execute(new String[] {"format", "-t", Uuid.randomUuid().toString(), "-c", file}, System.err);
-        broker = new KafkaRaftServer(KafkaConfig.fromProps(Utils.loadProps(file), false), Time.SYSTEM);
-        broker.startup();
-        return clients;
-    }
-
     @AfterAll
     static void stop() {
         connect.stop(0);
-        broker.shutdown();
-        broker.awaitShutdown();
+        broker.close();
     }
 
     /** Empties the topics that begin with the name of the mirror. */

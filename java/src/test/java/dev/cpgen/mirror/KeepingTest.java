@@ -1,0 +1,239 @@
+package dev.cpgen.mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.cpgen.common.Refusal;
+import dev.cpgen.operations.Check;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+/** A copy keeps what its source keeps, and no step goes on where it does not. */
+class KeepingTest extends TwoClusters {
+    private static final String SAME = "retention.ms=-1;max.message.bytes=5000000";
+    private static final String COMPACT = "cleanup.policy=compact;max.message.bytes=5000000";
+    private static final String[] SHOWN = {Retention.POLICY, Retention.TIME, Retention.BYTES, Retention.RECORD_SIZE};
+
+    /** Makes both clients as MirrorMaker does, and returns that of the source. */
+    private static CopyAdmin sourceAdmin(Map<String, Object> more) {
+        new CopyAdmin(Map.of("bootstrap.servers", west.address, "cpgen.target.of", "test")).close();
+        Map<String, Object> settings = new HashMap<>(more);
+        settings.putAll(Map.of("bootstrap.servers", east.address, "cpgen.source.of", "test"));
+        return new CopyAdmin(settings);
+    }
+
+    /** Lets the mirror refresh a topic, and expects these properties of its copy. */
+    private static void refreshes(String topic, Map<String, Object> settings, String expected) throws Exception {
+        try (CopyAdmin admin = sourceAdmin(settings)) {
+            admin.describeTopics(List.of(topic)).allTopicNames().get();
+            // What MirrorMaker's own sync would set must be the same.
+            Config shown = admin.describeConfigs(Copies.resources(Set.of(topic)))
+                    .all()
+                    .get()
+                    .get(Copies.resource(topic));
+            assertEquals(
+                    expected,
+                    String.join(
+                            " ",
+                            List.of(SHOWN).stream()
+                                    .map(name -> shown.get(name).value())
+                                    .toList()));
+        }
+        // A broker shows a change a moment after the controller has accepted it.
+        Check.await(
+                () -> west.properties(topic, SHOWN).equals(expected) ? List.of() : List.of(topic),
+                Duration.ofMinutes(1));
+        assertEquals(expected, west.properties(topic, SHOWN));
+    }
+
+    @Test
+    void aNewCopyGetsWhatItsSourceInherits() throws Exception {
+        east.create("new", 1);
+        try (CopyAdmin admin = sourceAdmin(Map.of())) {
+            Config shown = admin.describeConfigs(Copies.resources(Set.of("new")))
+                    .all()
+                    .get()
+                    .get(Copies.resource("new"));
+            assertEquals("-1", shown.get(Retention.TIME).value());
+            // MirrorMaker drops entries from these two sources.
+            for (String name : SHOWN)
+                assertTrue(
+                        !shown.get(name).isDefault()
+                                && shown.get(name).source() != ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG,
+                        name);
+        }
+    }
+
+    @Test
+    void aCopyWithRecordsIsShortenedOrCompactedOnlyIfTheMirrorMay() throws Exception {
+        Map<String, Object> may = Map.of("cpgen.shorten", "true");
+        mirrored("grows", "a89", "a89", "", "retention.bytes=1000");
+        refreshes("grows", Map.of(), "delete -1 -1 5000000");
+        mirrored("shrinks", "a89", "a89", "retention.ms=200000000;retention.bytes=1000", "");
+        refreshes("shrinks", Map.of(), "delete 604800000 -1 5000000");
+        refreshes("shrinks", may, "delete 200000000 1000 5000000");
+        mirrored("compacts", "a89", "a89", "cleanup.policy=compact;retention.ms=5", "");
+        refreshes("compacts", Map.of(), "delete -1 -1 5000000");
+        refreshes("compacts", may, "compact 5 -1 5000000");
+        mirrored(
+                "expires",
+                "a89",
+                "a89",
+                "cleanup.policy=compact,delete;retention.ms=200000000",
+                "cleanup.policy=compact");
+        refreshes("expires", Map.of(), "compact -1 -1 5000000");
+    }
+
+    @Test
+    void anEmptyCopyFollowsExceptInWhatTheValuesName() throws Exception {
+        for (String topic : List.of("empty", "unsynced", "listed")) {
+            east.create(topic, 1, "cleanup.policy=compact,delete", "retention.ms=5");
+            west.create(topic, 1);
+        }
+        Map<String, Object> listed = Map.of("cpgen.listed", "listed:max.message.bytes,listed:cleanup.policy");
+        refreshes("empty", Map.of(), "compact,delete 5 -1 5000000");
+        refreshes("unsynced", listed, "compact,delete 604800000 -1 5000000");
+        refreshes("listed", listed, "delete 604800000 -1 1048588");
+    }
+
+    /** Returns what the drill objects to. The later stages of a failover must find the same. */
+    private static String faults(Work work) throws Exception {
+        state = "RUNNING";
+        List<String> reasons = new Drill(work, east.side, west.side).objections();
+        Failover failover = new Failover(work, east.side, west.side, QUIET);
+        assertEquals(Set.copyOf(reasons), Set.copyOf(failover.gaps(failover.look())));
+        return String.join("\n", reasons);
+    }
+
+    private static void has(String text, String part) {
+        assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void theDrillAndTheFailoverCompareRetentionAndPolicy() throws Exception {
+        assertEquals("", faults(mirrored("equal", "a1 b2", "a1 b2", "", SAME)));
+        has(
+                faults(mirrored("week", "a89", "a89", "", "")),
+                "retention.ms=604800000 instead of -1, max.message.bytes=1048588 instead of 5000000");
+        has(
+                faults(mirrored("bytes", "a89", "a89", "", SAME + ";retention.bytes=9")),
+                "retention.bytes=9 instead of -1");
+        has(faults(mirrored("policy", "a89", "a89", "", COMPACT)), "cleanup.policy=compact instead of delete");
+        assertEquals("", faults(mirrored("longer", "a89", "a89", "retention.ms=604800000", SAME)));
+    }
+
+    @Test
+    void theDrillAndTheFailoverCompareTheFirstAndTheLastRecord() throws Exception {
+        Work headless = mirrored("headless", "a1 b2 c89", "c89", "", SAME);
+        has(faults(headless), "the copy of headless-0 lacks records of its source, such as offset 0");
+        state = "STOPPED";
+        Failover failover = new Failover(headless, east.side, west.side, QUIET);
+        assertThrows(Refusal.class, failover::stop);
+        assertThrows(Refusal.class, failover::promote);
+        assertTrue(west.side.fencedAt("headless").isEmpty());
+
+        has(faults(mirrored("last", "a1 b2", "a1 b3", "", SAME)), "was made again");
+        assertEquals("", faults(mirrored("older", "b2 c3", "a1 b2 c3", "", SAME)));
+        assertEquals("", faults(mirrored("unordered", "b5 c3", "a9 x1 b5 c3", "", SAME)));
+        assertEquals(
+                "", faults(mirrored("stamped", "a1 b2", "a1 b2", "", SAME + ";message.timestamp.type=LogAppendTime")));
+    }
+
+    @Test
+    void whatTheSourceMayDeleteIsNoFault() throws Exception {
+        String week = "retention.ms=604800000;max.message.bytes=5000000";
+        assertEquals("", faults(mirrored("expired", "a1 b88 c89", "b88 c89", week, week)));
+        has(faults(mirrored("unexpired", "a1 b88 c89", "c89", week, week)), "such as offset 1");
+        assertEquals("", faults(mirrored("cleaned", "a1 b2 a3", "b2 a3", COMPACT, COMPACT)));
+        has(faults(mirrored("keyless", "a1 b2 b3", "b3", COMPACT, COMPACT)), "keyless-0 lacks records");
+        String full = SAME + ";retention.bytes=10";
+        assertEquals("", faults(mirrored("full", "a1 b2", "b2", full, full)));
+        String roomy = SAME + ";retention.bytes=100000";
+        has(faults(mirrored("roomy", "a1 b2", "b2", roomy, roomy)), "roomy-0 lacks records");
+    }
+
+    /** Fails over, empties the former source, and returns the log of that. It ends with the number of records that are left. */
+    private static String failback(Work work) throws Exception {
+        state = "STOPPED";
+        if (west.side.fencedAt(work.name).isEmpty()) west.side.fence(work.name);
+        PrintStream console = System.out;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(log, true, UTF_8));
+        try {
+            new Failback(work, west.side, east.side, QUIET).empty();
+        } catch (Refusal refusal) {
+            System.out.println(refusal.getMessage());
+        } finally {
+            System.setOut(console);
+        }
+        TopicPartition partition = new TopicPartition(work.name, 0);
+        return log.toString(UTF_8) + "left: "
+                + east.side.records().ends(List.of(partition)).get(partition);
+    }
+
+    @Test
+    void failbackDeletesNoRecordThatTheOtherSideLacks() throws Exception {
+        Work head = mirrored("back-head", "a1 b2 c3 d4", "c3 d4", "", SAME);
+        String log = failback(head);
+        has(log, "back-head-0 may have no copy from offset 0 to 1");
+        has(log, "--discard-uncopied\nleft: 4");
+        head.discardsUncopied = true;
+        log = failback(head);
+        has(log, "To discard: back-head-0");
+        has(log, "left: 0");
+
+        log = failback(mirrored("back-middle", "a1 b2 c3", "a1 c3", "", SAME));
+        has(log, "from offset 1 to 2");
+        has(log, "left: 3");
+        has(failback(mirrored("back-key", "a1 b2 a3 c4", "a3 c4", COMPACT, COMPACT)), "from offset 1 to 1");
+        log = failback(mirrored("back-week", "a89", "a89", "", ""));
+        has(log, "topic back-week has retention.ms=604800000 instead of -1");
+        has(log, "left: 1");
+    }
+
+    @Test
+    void failbackAcceptsDuplicatesAndNewerRecords() throws Exception {
+        Work twice = mirrored("back-twice", "a1 b2 c3", "a1 b2 a1 b2 c3", "", SAME);
+        west.write(records("back-twice", "d4"));
+        has(failback(twice), "left: 0");
+        // The other side has a newer record of key a, and has cleaned all older ones.
+        Work cleaned = mirrored("back-cleaned", "a1 b2 a3 b4", "b4", COMPACT, COMPACT);
+        west.write(records("back-cleaned", "a5"));
+        has(failback(cleaned), "left: 0");
+    }
+
+    @Test
+    void moreKeysThanFitIntoMemoryAreComparedInParts() throws Exception {
+        mirrored("keys", "a1 b2 c3 d4 e5 f6 g7", "a1 c3 d4 f6 g7", COMPACT, COMPACT);
+        TopicPartition partition = new TopicPartition("keys", 0);
+        Fingerprint first =
+                Fingerprint.first(east.side.records(), Map.of(partition, 0L)).get(partition);
+        try (Comparison comparison = new Comparison(east.side, west.side, 2)) {
+            has(comparison.ofKeys(partition, first, new Syncs.Sync(6, 4)).toString(), "from offset 1 to 4");
+        }
+    }
+
+    @Test
+    void aFailoverAfterALossHasNoClientOfTheSource() throws Exception {
+        Work work = mirrored("lost", "a1 b2", "b2", "", "");
+        work.isSourceLost = true;
+        state = "STOPPED";
+        for (String step : List.of("drill", "stop", "promote")) {
+            work.step = step;
+            // Without `source.bootstrap.servers`, no such client can be made, and a step that tries never ends.
+            Steps.run(work, west.client, 0);
+        }
+        assertTrue(west.side.fencedAt("lost").isPresent());
+    }
+}
