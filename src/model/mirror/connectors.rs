@@ -66,8 +66,9 @@ pub(crate) fn expand(values: &Values, kafka: &Kafka) -> Values {
             let class = format!("org.apache.kafka.connect.mirror.Mirror{kind}Connector");
             connector.config.shift_insert(0, "connector.class".into(), class);
             connector.config.insert("tasks.max".into(), if kind == "Source" { mirror.tasks.0 } else { 1 }.to_string());
-            if kind == "Source" {
-                for (key, value) in copies::properties(values, name, mirror) {
+            for (key, value) in copies::properties(values, name, mirror) {
+                // All three get a `max.request.size` of the user, which must fit their buffers.
+                if kind == "Source" || key == "producer.override.buffer.memory" {
                     connector.config.entry(key).or_insert(value);
                 }
             }
