@@ -53,6 +53,7 @@ data:
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
     export CLASSPATH="${CLASSPATH:-/etc/kafka-connect/jars/*}"
+    [ ! -e /etc/cpgen/mirror-admin/cpgen.jar ] || CLASSPATH+=:/etc/cpgen/mirror-admin/cpgen.jar
     attach KAFKA
     exec connect-distributed /tmp/connect-distributed.properties
   functions.sh: |
@@ -293,4 +294,4 @@ data:
       fi
       export "$name=$options"
     }
-  checksum: "95e74d10250df54e11d480f6d86536cb"
+  checksum: c9fe89241bc4d9d1330087633eeace74

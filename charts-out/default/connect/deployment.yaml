@@ -38,7 +38,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "95e74d10250df54e11d480f6d86536cb"
+        cpgen.dev/config-checksum: c9fe89241bc4d9d1330087633eeace74
     spec:
       serviceAccountName: cp-connect
       automountServiceAccountToken: false

@@ -54,6 +54,7 @@ data:
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
     export CLASSPATH="${CLASSPATH:-/etc/kafka-connect/jars/*}"
+    [ ! -e /etc/cpgen/mirror-admin/cpgen.jar ] || CLASSPATH+=:/etc/cpgen/mirror-admin/cpgen.jar
     attach KAFKA
     exec connect-distributed /tmp/connect-distributed.properties
   functions.sh: |
@@ -294,4 +295,4 @@ data:
       fi
       export "$name=$options"
     }
-  checksum: "3143d4493c2bd6d6da96d7caad7d03c8"
+  checksum: "34d655763ba1538e0c38a37e06c38898"

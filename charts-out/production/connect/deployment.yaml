@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3143d4493c2bd6d6da96d7caad7d03c8"
+        cpgen.dev/config-checksum: "34d655763ba1538e0c38a37e06c38898"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

@@ -74,6 +74,7 @@ data:
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
     export CLASSPATH="${CLASSPATH:-/etc/kafka-connect/jars/*}"
+    [ ! -e /etc/cpgen/mirror-admin/cpgen.jar ] || CLASSPATH+=:/etc/cpgen/mirror-admin/cpgen.jar
     attach KAFKA
     exec connect-distributed /tmp/connect-distributed.properties
   functions.sh: |
@@ -314,4 +315,4 @@ data:
       fi
       export "$name=$options"
     }
-  checksum: b03f9523caa9fbcef1e84a3dc739b822
+  checksum: b4acc914680a40ffe43d4c2b8b1c9938

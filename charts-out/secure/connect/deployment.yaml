@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b03f9523caa9fbcef1e84a3dc739b822
+        cpgen.dev/config-checksum: b4acc914680a40ffe43d4c2b8b1c9938
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

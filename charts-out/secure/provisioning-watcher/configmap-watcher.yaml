@@ -299,4 +299,4 @@ data:
       fi
       export "$name=$options"
     }
-  checksum: b0b071fdcedeb658ce50a4a8c1c2ae78
+  checksum: "2c922e49ecf49e1ea7ff6761b9066634"

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: b0b071fdcedeb658ce50a4a8c1c2ae78
+        cpgen.dev/config-checksum: "2c922e49ecf49e1ea7ff6761b9066634"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -139,8 +139,12 @@ spec:
           readOnly: true
       volumes:
       - name: program
-        configMap:
-          name: orders-provisioning-program
+        projected:
+          sources:
+          - configMap:
+              name: orders-provisioning-program
+          - configMap:
+              name: orders-provisioning-shared
       - name: logins
         projected:
           sources:

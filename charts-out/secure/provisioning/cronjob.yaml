@@ -121,8 +121,12 @@ spec:
               readOnly: true
           volumes:
           - name: program
-            configMap:
-              name: orders-provisioning-program
+            projected:
+              sources:
+              - configMap:
+                  name: orders-provisioning-program
+              - configMap:
+                  name: orders-provisioning-shared
           - name: logins
             projected:
               sources:

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-0fe30844de
+  name: orders-provisioning-3aec70e006
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -27,7 +27,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: eb50613dfe1e85b1194aa9f3c3cbf812
+        cpgen.dev/config-checksum: "304befb2f871e010f79f09f9b4d8b617"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -113,8 +113,12 @@ spec:
           readOnly: true
       volumes:
       - name: program
-        configMap:
-          name: orders-provisioning-program
+        projected:
+          sources:
+          - configMap:
+              name: orders-provisioning-program
+          - configMap:
+              name: orders-provisioning-shared
       - name: logins
         projected:
           sources:

@@ -32,7 +32,7 @@ data:
     host.name={podIP}
   jaas.conf: |
     KafkaConnect {
-      org.eclipse.jetty.security.jaas.spi.PropertyFileLoginModule required file="/etc/cpgen/users/orders-schema-registry-users/users/users";
+      org.eclipse.jetty.security.jaas.spi.PropertyFileLoginModule required file="/etc/cpgen/users/orders-schema-registry-users/users/users" reloadInterval="10";
     };
   log4j2.properties: |
     appender.stdout.type=Console
@@ -290,4 +290,4 @@ data:
       fi
       export "$name=$options"
     }
-  checksum: "1d42a7953422db78ff559d9a685f9e3a"
+  checksum: db6dda0e7c64e677b98e0a93312a9088

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "1d42a7953422db78ff559d9a685f9e3a"
+        cpgen.dev/config-checksum: db6dda0e7c64e677b98e0a93312a9088
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false

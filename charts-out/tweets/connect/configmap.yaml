@@ -52,6 +52,7 @@ data:
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
     export CLASSPATH="${CLASSPATH:-/etc/kafka-connect/jars/*}"
+    [ ! -e /etc/cpgen/mirror-admin/cpgen.jar ] || CLASSPATH+=:/etc/cpgen/mirror-admin/cpgen.jar
     attach KAFKA
     exec connect-distributed /tmp/connect-distributed.properties
   functions.sh: |
@@ -292,4 +293,4 @@ data:
       fi
       export "$name=$options"
     }
-  checksum: "92dad0fb1db16b0869e95350c193e5c1"
+  checksum: c700a4d5c7b5b6f71e853a8b4f2cfca2

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "92dad0fb1db16b0869e95350c193e5c1"
+        cpgen.dev/config-checksum: c700a4d5c7b5b6f71e853a8b4f2cfca2
     spec:
       serviceAccountName: tweets-connect
       automountServiceAccountToken: false

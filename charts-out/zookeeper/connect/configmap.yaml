@@ -51,6 +51,7 @@ data:
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
     export CLASSPATH="${CLASSPATH:-/etc/kafka-connect/jars/*}"
+    [ ! -e /etc/cpgen/mirror-admin/cpgen.jar ] || CLASSPATH+=:/etc/cpgen/mirror-admin/cpgen.jar
     attach KAFKA
     exec connect-distributed /tmp/connect-distributed.properties
   functions.sh: |
@@ -291,4 +292,4 @@ data:
       fi
       export "$name=$options"
     }
-  checksum: "462f552094fa4f652edd7e22ff342c2e"
+  checksum: "46f6e2f6990110ee6bf2000f089989d8"

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "462f552094fa4f652edd7e22ff342c2e"
+        cpgen.dev/config-checksum: "46f6e2f6990110ee6bf2000f089989d8"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
