@@ -52,6 +52,9 @@ security:
   caGeneration: 1
   # For a Secret with a CA, another one whose CA is trusted too. Plans set it while they replace a CA.
   alsoTrust: {}
+  # The issuer of each earlier `caGeneration` whose certificates are still in use. Plans set it while they
+  # replace a CA.
+  earlierIssuers: {}
   # NetworkPolicies close the ports that only the platform dials. `networkPolicy` of a component closes the
   # others.
   networkPolicies: false

@@ -1,11 +1,12 @@
 //! Certificates and Issuers for cert-manager. Only Secrets with default names get one: any other is the user's.
 
+use std::collections::BTreeSet;
 use std::net::IpAddr;
 
 use indexmap::IndexMap;
 use serde_json::{Map, Value, json};
 
-use super::{Authority, Certificate};
+use super::{Authority, Certificate, Issuer};
 use crate::model::Values;
 use crate::model::resolved::{Context, TemplateObject, platform_labels};
 
@@ -13,9 +14,16 @@ use crate::model::resolved::{Context, TemplateObject, platform_labels};
 const CA_LIFETIME: &str = "87600h";
 
 impl Certificate {
-    /// True if cert-manager makes it. Those of an earlier CA stay as they are.
+    /// True if cert-manager makes it.
     pub(crate) fn is_issued(&self, values: &Values) -> bool {
-        values.security.issuer.is_some() && self.generation == Some(values.security.ca_generation.0.max(1))
+        self.issuer(values).is_some()
+    }
+
+    /// Returns the issuer of its generation.
+    pub(crate) fn issuer<'v>(&self, values: &'v Values) -> Option<&'v Issuer> {
+        let (own, generation) = (&values.security, self.generation?);
+        let current = own.issuer.as_ref().filter(|_| generation == own.ca_generation.0.max(1));
+        current.or_else(|| own.earlier_issuers.get(&generation.to_string()))
     }
 
     /// Returns the `spec` of its Certificate.
@@ -51,7 +59,6 @@ impl Certificate {
 }
 
 pub(crate) fn objects(context: &Context, certificates: &[Certificate]) -> Vec<TemplateObject> {
-    let Some(issuer) = &context.values.security.issuer else { return Vec::new() };
     let platform = &context.values.name.0;
     let mut all = Vec::new();
     let mut add = |template: &'static str, name: &str, spec: Value| {
@@ -69,15 +76,18 @@ pub(crate) fn objects(context: &Context, certificates: &[Certificate]) -> Vec<Te
     };
     let local = |name: &str| json!({ "name": name, "kind": "Issuer", "group": "cert-manager.io" });
     let root = format!("{platform}-self-signed");
-    let mut has_ca = false;
-    for certificate in certificates.iter().filter(|certificate| certificate.is_issued(context.values)) {
+    let mut cas = BTreeSet::new();
+    for certificate in certificates {
+        let Some(issuer) = certificate.issuer(context.values) else { continue };
         if certificate.authority == Authority::Clients {
             add("certificate.yaml", &certificate.secret, certificate.spec(json!(issuer)));
             continue;
         }
         let ca = format!("{platform}-{}", certificate.ca());
-        if !std::mem::replace(&mut has_ca, true) {
+        if cas.is_empty() {
             add("issuer.yaml", &root, json!({ "selfSigned": {} }));
+        }
+        if cas.insert(ca.clone()) {
             let spec = json!({
                 "secretName": ca,
                 "issuerRef": local(&root),

@@ -11,6 +11,14 @@ pub(crate) fn check(context: &Context, findings: &mut Findings) {
     if let Some(issuer) = &own.issuer {
         check_reference(context, &["security", "issuer"], ("name", &issuer.name), &[], findings);
     }
+    for (generation, issuer) in &own.earlier_issuers {
+        let path = ["security", "earlierIssuers", generation];
+        check_reference(context, &path, ("name", &issuer.name), &[], findings);
+        if !generation.parse::<u32>().is_ok_and(|number| number > 0 && number.to_string() == *generation) {
+            let sentence = format!("`{}` is no generation of a CA", excerpt(generation));
+            context.error(findings, "bad-format", &path, sentence, "write the number that security.caGeneration had");
+        }
+    }
     for (number, name) in own.extra_names.iter().enumerate() {
         let host = name.strip_prefix("*.").unwrap_or(name);
         if !dns_subdomain(host).is_empty() && name.parse::<std::net::IpAddr>().is_err() {

@@ -35,6 +35,8 @@ pub struct SecuritySection {
     pub ca_generation: Count,
     /// For a Secret with a CA, another one whose CA is trusted too. Plans set it while they replace a CA.
     pub also_trust: IndexMap<String, SecretName>,
+    /// The issuer of each earlier `caGeneration` whose certificates are still in use. Plans set it while they replace a CA.
+    pub earlier_issuers: IndexMap<String, Issuer>,
     /// NetworkPolicies close the ports that only the platform dials. `networkPolicy` of a component closes the others.
     pub network_policies: bool,
     /// Jolokia serves only the numbers that probes and plans read. `false`: everybody can read every MBean.
@@ -49,6 +51,7 @@ impl Default for SecuritySection {
             extra_names: Vec::new(),
             ca_generation: Count(1),
             also_trust: IndexMap::new(),
+            earlier_issuers: IndexMap::new(),
             network_policies: false,
             restrict_jolokia: false,
         }

@@ -35,11 +35,18 @@ fn secrets(state: &State) -> IndexMap<Vec<&str>, &str> {
 pub(in crate::plan) fn stages(draft: &mut Draft) -> Result<(), Findings> {
     let (now, target, mut next) = draft.sides();
     let (old, new) = (&now.values.security, &target.values.security);
-    let is_replaced = now.platform.certificates.iter().any(|certificate| certificate.is_issued(&target.values));
-    if old.issuer != new.issuer && is_replaced {
+    let is_replaced = now.platform.certificates.iter().any(|certificate| {
+        certificate.issuer(&target.values).is_some_and(|issuer| certificate.issuer(&now.values) != Some(issuer))
+    });
+    if is_replaced {
         let sentence = "cert-manager would replace the certificates in use with those of another CA, all at once";
         let fix = "raise security.caGeneration in the same edit";
         return Err(draft.refuse(UNPLANNABLE, &["security", "issuer"], sentence, fix));
+    }
+    // Pods mount the Secrets of the old Certificates until the stage with the remaining values.
+    if old.issuer.is_some() && (new.issuer.is_none() || old.ca_generation != new.ca_generation) {
+        let generation = old.ca_generation.0.max(1).to_string();
+        next.put(&["security", "earlierIssuers", &generation], now.side.tree.get(&["security", "issuer"]).cloned());
     }
     for key in ["issuer", "extraNames", "caGeneration"] {
         next.take(&["security", key], &target.side);
