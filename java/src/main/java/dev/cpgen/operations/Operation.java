@@ -31,6 +31,9 @@ public final class Operation {
     /** Null if nodes have no Jolokia. */
     public Integer jolokiaPort;
 
+    /** What the Job that carries replication has to reach. */
+    public ReplicationGoal replication;
+
     /** What a backup stops and takes. */
     public Backup.Spec backup;
 

@@ -117,6 +117,9 @@ public final class Operations {
                     return List.of();
                 });
                 break;
+            case "replicas":
+                new Replication(admin, operation).run(client, throttle);
+                break;
             case "move":
             case "release":
             case "cancel":

@@ -11,6 +11,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
@@ -56,8 +57,13 @@ final class Scaling implements AutoCloseable {
 
     /** Drains what leaves, and balances. If the pod has to stop, it cancels its moves and removes its throttles. */
     void move() throws InterruptedException {
+        move(UnaryOperator.identity());
+    }
+
+    /** The same within a larger task. `around` gets the moves as a check, and returns the check for the whole task. */
+    void move(UnaryOperator<Check> around) throws InterruptedException {
         try {
-            awaitLocked(mover);
+            awaitLocked(around.apply(mover));
         } catch (InterruptedException | Refusal end) {
             try {
                 if (journal.tryLock()) mover.cancel();

@@ -25,7 +25,7 @@ public final class Goal {
 
     /** True if it asks for replication factors, and for nothing else. */
     public boolean onlyResizes() {
-        return !replicas.isEmpty() && !balance && leaving.isEmpty() && leavingDisks.isEmpty();
+        return !balance && leaving.isEmpty() && leavingDisks.isEmpty();
     }
 
     public boolean leaves(int broker, String path) {
