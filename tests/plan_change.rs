@@ -1,5 +1,8 @@
 //! `cpgen plan change`: the stages between any two values files.
 
+mod harm;
+mod replication;
+
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use serde_json::{Value, json};
@@ -42,6 +45,21 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap()
 }
 
+/// Returns the names of the stages, without their numbers.
+fn stages(folder: &Folder) -> String {
+    list(&file(folder)["stages"]).iter().map(|stage| &text(&stage["folder"])[3..]).collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the rules that the user has to accept.
+fn open_risks(folder: &Folder) -> Vec<String> {
+    let file = file(folder);
+    let risks = list(&file["stages"]).iter().flat_map(|stage| list(&stage["risks"]));
+    let mut rules: Vec<String> =
+        risks.filter(|risk| risk["handled"] == false).map(|risk| text(&risk["rule"]).to_owned()).collect();
+    rules.dedup();
+    rules
+}
+
 /// Returns the manifests below a folder, with their content.
 pub fn below(folder: &Folder, top: &str) -> Vec<(String, String)> {
     let files = folder.files().into_iter().filter(|file| file.starts_with(top) && file.ends_with(".yaml"));
@@ -51,7 +69,7 @@ pub fn below(folder: &Folder, top: &str) -> Vec<(String, String)> {
 #[test]
 fn each_kind_of_change_gets_its_stages() {
     let kraft = "platform: { version: 7.9.2, metadata: kraft }";
-    for (old, new, stages) in [
+    for (old, new, expected) in [
         ("{}", "kafka: { config: { num.io.threads: 4 } }", "apply"),
         (
             kraft,
@@ -87,9 +105,7 @@ fn each_kind_of_change_gets_its_stages() {
     ] {
         let (folder, run) = plan(old, new, &[]);
         assert_eq!((run.code, run.stdout.as_str()), (0, ""), "{new}: {}", run.stderr);
-        let file = file(&folder);
-        let names: Vec<&str> = list(&file["stages"]).iter().map(|stage| &text(&stage["folder"])[3..]).collect();
-        assert_eq!(names.join(" "), stages, "{old} to {new}");
+        assert_eq!(stages(&folder), expected, "{old} to {new}");
     }
 }
 
@@ -174,7 +190,7 @@ const CHOICES: &[&[&str]] = &[
         r#"platform={"version": "8.1.0"}"#,
         r#"platform={"version": "8.3.0"}"#,
     ],
-    &["kafka.replicas=3", "kafka.replicas=4", "kafka.replicas=6"],
+    &["kafka.replicas=1", "kafka.replicas=2", "kafka.replicas=3", "kafka.replicas=4", "kafka.replicas=6"],
     &[r#"kafka.storage.disk0.size="10Gi""#, r#"kafka.storage.disk0.size="20Gi""#],
     &["kafka.storage.disk1=null", "kafka.storage.disk1={}"],
     &["kafka.pools={}", r#"kafka.pools={"b": {"replicas": 2, "nodeIds": {"first": 100}}}"#],
@@ -185,7 +201,12 @@ const CHOICES: &[&[&str]] = &[
         r#"kafka.listeners.internal={"tls": {"secret": "own"}, "authentication": {"plain": {"secret": "logins"}}}"#,
     ],
     &["kafka.config={}", r#"kafka.config={"log.retention.hours": 24, "num.io.threads": 4}"#],
-    &[r#"security={}"#, r#"security={}"#, r#"security={"mode": "strict"}"#],
+    &[
+        r#"security={}"#,
+        r#"security={}"#,
+        r#"security={"mode": "strict"}"#,
+        r#"security={"mode": "strict", "issuer": {"name": "company"}, "caGeneration": 2}"#,
+    ],
     &["connect.enabled=false", "connect.enabled=true"],
     &["topics={}", r#"topics={"orders": {}}"#],
     &["kafka.rebalance.enabled=false", "kafka.rebalance.enabled=true"],

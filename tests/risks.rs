@@ -19,7 +19,7 @@ fn between(old: &str, new: &str) -> Vec<(String, String)> {
     risks(&Folder::with(&[("old.yaml", &file(old)), ("new.yaml", &file(new))]), "old.yaml", "new.yaml")
 }
 
-/// The old values, the new values, the rule, and a part of the sentence. A `; ` separates lines.
+/// The old values, the new values, the rules, and a part of the sentence. A `; ` separates lines.
 const RISKS: &[(&str, &str, &str, &str)] = &[
     ("platform: { version: 7.9.2 }", "platform: { version: 8.3.0 }", "metadata-store", "from ZooKeeper to new KRaft"),
     (
@@ -38,15 +38,20 @@ const RISKS: &[(&str, &str, &str, &str)] = &[
     ("", "kafka: { nodeIds: { first: 10 } }", "node-ids", "brokers 0 to 2 get the ids 10 to 12"),
     ("", "kraft: { nodeIds: { first: 100 } }", "node-ids", "controllers 9990 to 9992"),
     ("", "kraft: { replicas: 5 }", "metadata-quorum", "from 3 to 5 controllers"),
-    ("", "kraft: { replicas: 1 }", "metadata-quorum", "from 3 to 1 controllers"),
+    ("", "kraft: { replicas: 1 }", "metadata-quorum stale-controller", "from 3 to 1 controllers"),
     ("", "kraft: { quorum: dynamic }", "metadata-quorum", "Kafka must know that first"),
     (
         "kraft: { quorum: dynamic, replicas: 5 }",
         "kraft: { quorum: dynamic }",
-        "metadata-quorum",
+        "metadata-quorum stale-controller",
         "2 of 5 controllers stop, but remain members of the quorum: it survives fewer",
     ),
-    ("kraft: { quorum: dynamic }", "kraft: { quorum: dynamic, replicas: 1 }", "metadata-quorum", "without a majority"),
+    (
+        "kraft: { quorum: dynamic }",
+        "kraft: { quorum: dynamic, replicas: 1 }",
+        "metadata-quorum stale-controller",
+        "without a majority",
+    ),
     (
         "platform: { version: 7.9.2 }; zookeeper: { replicas: 1 }",
         "platform: { version: 7.9.2 }",
@@ -86,8 +91,44 @@ const RISKS: &[(&str, &str, &str, &str)] = &[
         "shorter-retention",
         "only local disks",
     ),
+    ("kafka: { replicas: 1 }", "", "replication-stays", "`min.insync.replicas` changes from 1 to 2 only in the files"),
+    (
+        "kafka: { replicas: 1 }",
+        "kafka: { replicas: 2 }",
+        "replication-stays",
+        "`__consumer_offsets`, `__transaction_state`",
+    ),
+    (
+        "platform: { version: 7.5.0 }; kafka: { replicas: 1 }",
+        "platform: { version: 7.5.0 }",
+        "few-replicas replication-stays",
+        "the topics that exist have 1 replica",
+    ),
+    ("", "kafka: { config: { transaction.state.log.min.isr: 1 } }", "replication-stays", "`__transaction_state`"),
+    (
+        "",
+        "connect: { config: { offset.storage.replication.factor: 2 } }",
+        "replication-stays",
+        "`orders-connect-offsets`",
+    ),
+    ("", "schemaRegistry: { config: { kafkastore.topic.replication.factor: 2 } }", "replication-stays", "`_schemas`"),
+    (
+        "",
+        "kafka: { config: { offsets.topic.num.partitions: 10 } }",
+        "creation-only",
+        "when `__consumer_offsets` is created",
+    ),
+    ("", "kafka: { config: { num.partitions: 6 } }", "creation-only", "from 1 to 6 only for new topics"),
+    ("", "connect: { config: { status.storage.partitions: 1 } }", "creation-only", "`orders-connect-status`"),
+    ("", "schemaRegistry: { config: { kafkastore.topic.config.segment.ms: 60000 } }", "creation-only", "`_schemas`"),
+    (
+        "kraft: { quorum: dynamic, replicas: 5 }",
+        "kraft: { quorum: changing }",
+        "stale-controller",
+        "9993 and 9994 stay",
+    ),
     ("kafka: { replicas: 4 }", "", "fewer-brokers", "broker 3 stops"),
-    ("", "kafka: { replicas: 2 }", "fewer-brokers", "2 brokers remain, but topics have 3 replicas"),
+    ("", "kafka: { replicas: 2 }", "fewer-brokers replication-stays", "2 brokers remain, but topics have 3 replicas"),
     ("", "namespace: other", "fewer-brokers", "all brokers of this StatefulSet go"),
     ("platform: { version: 8.3.0 }", "platform: { version: 8.2.5 }", "version-order", "nodes of 8.2 do not start"),
     ("platform: { version: 7.8.0 }", "platform: { version: 7.9.2 }", "version-order", "newer protocol"),
@@ -183,7 +224,7 @@ const RISKS: &[(&str, &str, &str, &str)] = &[
     ("", "schemaRegistry: { config: { kafkastore.topic: x } }", "schemas-identity", "no schema"),
     ("", "schemaRegistry: { config: { schema.registry.group.id: x } }", "schemas-identity", "two leaders"),
     ("", "kafka: { config: { message.max.bytes: 500000 } }", "smaller-messages", "more than 500000 bytes"),
-    ("", "kafka: { config: { min.insync.replicas: 3 } }", "spare-replica", "need all of them"),
+    ("", "kafka: { config: { min.insync.replicas: 3 } }", "spare-replica replication-stays", "need all of them"),
     ("", "kafka: { config: { unclean.leader.election.enable: true } }", "unclean-leader", "can become leader"),
     (
         "teams: { a: { owns: [a.], topics: { a.b: {}, a.c: {} } } }",
@@ -236,13 +277,41 @@ const RISKS: &[(&str, &str, &str, &str)] = &[
 
 #[test]
 fn changes_that_harm_are_named() {
-    for (old, new, rule, part) in RISKS {
+    for (old, new, rules, part) in RISKS {
         let found = between(old, new);
-        let others: Vec<_> = found.iter().filter(|(other, _)| other != rule).collect();
+        let others: Vec<_> = found.iter().filter(|(other, _)| !rules.split(' ').any(|rule| rule == other)).collect();
+        let has_all = rules.split(' ').all(|rule| found.iter().any(|(other, _)| other == rule));
         assert!(
-            found.iter().any(|(_, sentence)| sentence.contains(part)) && others.is_empty(),
+            found.iter().any(|(_, sentence)| sentence.contains(part)) && others.is_empty() && has_all,
             "{old} -> {new}: {found:#?}"
         );
+    }
+}
+
+#[test]
+fn a_restart_that_erases_the_only_copy_is_named() {
+    let disk = "storage: { disk0: { ephemeral: true } }";
+    let metadata = "storage: { metadata: { ephemeral: true } }";
+    let at_once = "patches: [{ target: { kind: StatefulSet }, merge: { spec: { updateStrategy: { rollingUpdate: { maxUnavailable: 3 } } } } }]";
+    for (values, part) in [
+        (format!("kraft: {{ replicas: 1, {metadata} }}"), "1 of 1 controller"),
+        (format!("kraft: {{ {metadata} }}; {at_once}"), "3 of 3 controllers"),
+        (format!("kafka: {{ replicas: 1, roles: [broker, controller], {disk} }}"), "1 of 1 controller"),
+        (format!("kafka: {{ replicas: 1, {disk} }}"), "topics have at most 1 replica"),
+        (format!("kafka: {{ {disk} }}; {at_once}"), "3 at a time"),
+        (format!("kafka: {{ {disk} }}; topics: {{ logs: {{ replicas: 1 }} }}"), "topic `logs` has 1 replica"),
+        (
+            "platform: { version: 7.9.2 }; zookeeper: { replicas: 1, storage: { log: { ephemeral: true } } }".to_owned(),
+            "1 of 1 ZooKeeper server",
+        ),
+        (
+            "platform: { edition: enterprise }; controlCenter: { enabled: true, storage: { prometheus: { ephemeral: true } } }".to_owned(),
+            "history of all metrics",
+        ),
+    ] {
+        let found = between(&values, &format!("{values}; defaults: {{ podLabels: {{ team: a }} }}"));
+        let is_named = found.iter().any(|(_, sentence)| sentence.contains(part));
+        assert!(is_named && found.iter().all(|(rule, _)| rule == "only-copy"), "{values}: {found:?}");
     }
 }
 
@@ -329,10 +398,18 @@ fn jobs_that_would_go_on_with_old_values_are_named() {
 /// Changes that Kafka takes without harm.
 const HARMLESS: &[(&str, &str)] = &[
     ("kraft: { quorum: dynamic }", "kraft: { quorum: dynamic, replicas: 5 }"),
-    ("kraft: { quorum: dynamic, replicas: 5 }", "kraft: { quorum: changing }"),
     ("kraft: { quorum: upgrade }", "kraft: { quorum: dynamic }"),
     ("", "kafka: { replicas: 5 }"),
-    ("kafka: { replicas: 1 }", "kafka: { replicas: 3 }"),
+    ("platform: { version: 7.9.2 }", "platform: { version: 7.9.2 }; kafka: { config: { min.insync.replicas: 1 } }"),
+    ("", "kafka: { config: { offsets.topic.num.partitions: 50, num.partitions: 1 } }"),
+    (
+        "defaults: { podLabels: { a: b } }; kraft: { storage: { metadata: { ephemeral: true } } }; kafka: { storage: { disk0: { ephemeral: true } } }",
+        "kraft: { storage: { metadata: { ephemeral: true } } }; kafka: { storage: { disk0: { ephemeral: true } } }",
+    ),
+    (
+        "kafka: { replicas: 1, storage: { disk0: { ephemeral: true } } }",
+        "kafka: { replicas: 1, storage: { disk0: { ephemeral: true } } }; connect: { replicas: 5 }",
+    ),
     ("platform: { version: 8.3.0 }", "platform: { version: 8.3.1 }"),
     ("platform: { version: 8.3.1 }", "platform: { version: 8.3.0 }"),
     ("platform: { version: 8.2.0 }", "platform: { version: 8.3.0 }"),
@@ -367,7 +444,7 @@ const HARMLESS: &[(&str, &str)] = &[
         "ksql: { mode: headless, queries: { inline: 'CREATE STREAM a AS SELECT * FROM s;' } }",
         "ksql: { mode: headless, queries: { inline: 'CREATE STREAM a AS SELECT * FROM s;CREATE STREAM b AS SELECT 1 FROM a;' } }",
     ),
-    ("", "kafka: { config: { message.max.bytes: 5000000, min.insync.replicas: 1 } }"),
+    ("", "kafka: { config: { message.max.bytes: 5000000 } }"),
     ("kafka: { replicas: 1 }", "kafka: { replicas: 1, config: { unclean.leader.election.enable: true } }"),
     ("", "schemaRegistry: { expose: { ingress: { host: a.com } } }"),
     // A topic that is not listed stays as it is.
@@ -457,7 +534,7 @@ fn nodes_with_both_roles_are_understood() {
         ("kafka:3.2.0", "kafka:4.1.0", &["version-order"][..]),
         ("kafka:3.2.0", "kafka:3.9.1", &[]),
         ("replicas: 3", "replicas: 5", &[]),
-        ("replicas: 3", "replicas: 1", &["fewer-brokers", "fewer-brokers", "metadata-quorum"]),
+        ("replicas: 3", "replicas: 1", &["fewer-brokers", "fewer-brokers", "metadata-quorum", "stale-controller"]),
         ("$((1+", "$((2+", &["node-ids"]),
         ("eojffXEiJXlsuG6QB6v77w", "MkU3OEVBNTcwNTJENDM2Qg", &["cluster-id"]),
         ("/data/logs", "/tmp/logs", &["log-dirs"]),

@@ -10,6 +10,7 @@ mod oauth;
 mod platform;
 mod pod;
 mod rendered;
+mod replication;
 mod site;
 
 use std::fs;
@@ -38,8 +39,10 @@ trials![
     consumer_groups_of_kafka_4_3_are_measured,
     moves_of_a_drain_stall_no_write,
     moves_for_more_replicas_stall_no_write,
+    replication_follows_the_brokers_of_kafka_4_3,
     no_job_waits_for_a_disk_that_fails;
     long:
+    replication_follows_the_brokers_of_kafka_3_9,
     a_failed_disk_is_drained_or_refused,
     moves_in_kafka_3_9_stall_no_write,
     kafka_3_9_becomes_what_the_state_says,
@@ -86,6 +89,14 @@ fn consumer_groups_of_kafka_3_9_are_measured() {
 
 fn consumer_groups_of_kafka_4_3_are_measured() {
     measured::works(Line::V8);
+}
+
+fn replication_follows_the_brokers_of_kafka_4_3() {
+    replication::one_broker_becomes_three_and_one_again(Line::V8);
+}
+
+fn replication_follows_the_brokers_of_kafka_3_9() {
+    replication::one_broker_becomes_three_and_one_again(Line::V7);
 }
 
 fn moves_of_a_drain_stall_no_write() {

@@ -14,14 +14,14 @@ const SLOW: u64 = 10_000;
 const FAST: u64 = 1_000_000_000;
 
 /// A process whose output goes to a file. It is killed when it is dropped.
-struct Process<'p> {
+pub struct Process<'p> {
     platform: &'p Platform,
     name: String,
     child: Child,
 }
 
 impl<'p> Process<'p> {
-    fn start(platform: &'p Platform, name: &str, mut command: Command) -> Process<'p> {
+    pub fn start(platform: &'p Platform, name: &str, mut command: Command) -> Process<'p> {
         let log = File::create(platform.path(name)).expect("the log is created");
         command.stdin(Stdio::null()).stderr(log.try_clone().expect("a file")).stdout(log);
         Process { platform, name: name.to_owned(), child: command.spawn().expect("java starts") }
@@ -32,7 +32,7 @@ impl<'p> Process<'p> {
     }
 
     /// Waits for its end, checks the exit code, and returns the log.
-    fn ends(mut self, code: i32) -> String {
+    pub fn ends(mut self, code: i32) -> String {
         let child = std::cell::RefCell::new(&mut self.child);
         until(&format!("the end of {}", self.name), || child.borrow_mut().try_wait().expect("it is ours").is_some());
         assert_eq!(self.child.wait().expect("it has ended").code(), Some(code));

@@ -90,6 +90,13 @@ impl Platform {
         nodes.kill().and_then(|()| nodes.wait()).expect("the brokers end");
     }
 
+    /// Stops all brokers, and starts this many with other further properties.
+    pub fn restart(&mut self, brokers: u32, properties: &'static str) {
+        self.stop_brokers();
+        (self.brokers, self.properties) = (brokers, properties);
+        self.start_brokers();
+    }
+
     /// Returns all log directories of a broker.
     pub fn log_dirs(&self, id: u32) -> Vec<String> {
         let others = (1..self.log_dirs).map(|number| format!("{}-{number}", self.disk(id)));

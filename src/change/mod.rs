@@ -5,6 +5,8 @@ mod entries;
 mod leftovers;
 mod mirrors;
 mod permissions;
+mod pruned;
+pub(crate) mod replication;
 mod schemas;
 mod state;
 mod statements;
@@ -15,19 +17,22 @@ use kube_verdict::schema::Minor;
 use kube_verdict::source::Findings;
 
 pub use entries::name_entries;
+use replication::{Shift, Shifts};
 use state::State;
 
 use crate::model::component::provisioning::{COMPONENT, WATCHER};
+use crate::model::resolved::STAGE_LABEL;
 
 /// Returns what happens if `new` is applied over `old`, and warnings about what cannot be checked.
 pub fn assess(old: Vec<Object>, new: Vec<Object>, minor: Minor) -> (Diff, Findings) {
     let mut diff = diff(old, new, minor);
-    let side = |of: fn(&Outcome) -> Option<&Object>| diff.outcomes.iter().filter_map(of);
-    let before = || side(|outcome| outcome.old.as_ref());
-    let after = || side(|outcome| outcome.new.as_ref());
+    let [old, new] = sides(&diff);
+    let (before, after) = (|| old.iter().copied(), || new.iter().copied());
     let states = [State::read(before()), State::read(after())];
     let entries = |section| states.each_ref().map(|state| state.entries(section));
     let mut risks = kafka_verdict::change::risks(before(), after(), teams::topics(&states));
+    risks.extend(Shifts::read(&states, [&old, &new]).risks());
+    risks.extend(pruned::risks(&diff.outcomes));
     risks.extend(teams::risks(&states));
     risks.extend(leftovers::risks(&states, &diff.outcomes));
     risks.extend(mirrors::risks(&states));
@@ -36,10 +41,16 @@ pub fn assess(old: Vec<Object>, new: Vec<Object>, minor: Minor) -> (Diff, Findin
     risks.extend(refused);
     risks.extend(statements::risks(entries("statements")));
     // Like a Job, the watcher gets a new pod for each change of topics or users. It serves no client.
-    let watchers: Vec<_> = after().filter(|object| is_watcher(object)).map(|object| &object.id).collect();
-    diff.restarts.retain(|restart| !watchers.contains(&&restart.workload));
+    let watchers: Vec<_> = after().filter(|object| is_watcher(object)).map(|object| object.id.clone()).collect();
+    diff.restarts.retain(|restart| !watchers.contains(&restart.workload));
     diff.risks = risks;
     (diff, unchecked)
+}
+
+/// Returns the old and the new objects.
+fn sides(diff: &Diff) -> [Vec<&Object>; 2] {
+    let side = |of: fn(&Outcome) -> Option<&Object>| diff.outcomes.iter().filter_map(of).collect();
+    [side(|outcome| outcome.old.as_ref()), side(|outcome| outcome.new.as_ref())]
 }
 
 fn is_watcher(object: &Object) -> bool {
@@ -60,16 +71,36 @@ const PLANNABLE: [&str; 9] = [
     "node-security",
 ];
 
-/// True if a change of cpgen's Kafka nodes is safer in stages: it has such a risk, or another version.
+/// True if a change of cpgen's Kafka nodes is safer in stages: it has such a risk, another version, more brokers to fill, other
+/// numbers of replicas, or the Job that raises the metadata version.
 pub fn needs_stages(diff: &Diff) -> bool {
-    let nodes = diff.outcomes.iter().filter(|outcome| outcome.id.kind == "StatefulSet");
+    let is_old_node =
+        |outcome: &&Outcome| outcome.id.kind == "StatefulSet" && outcome.old.as_ref().is_some_and(is_node);
+    let nodes: Vec<&Outcome> = diff.outcomes.iter().filter(is_old_node).collect();
     let version = |object: &Option<Object>| {
         Some(object.as_ref()?.stored["metadata"]["labels"]["app.kubernetes.io/version"].clone())
     };
-    nodes.filter(|outcome| outcome.old.as_ref().is_some_and(is_node)).any(|outcome| {
+    let is_at_risk = |outcome: &&Outcome| {
         let is_upgraded = outcome.new.is_some() && version(&outcome.old) != version(&outcome.new);
         is_upgraded || diff.risks.iter().any(|risk| risk.object == outcome.id && PLANNABLE.contains(&risk.rule))
-    })
+    };
+    !nodes.is_empty() && (nodes.iter().any(is_at_risk) || raises_metadata(diff) || moves_replicas(diff))
+}
+
+/// Jobs expire, so only its ConfigMap shows that the Job is new.
+fn raises_metadata(diff: &Diff) -> bool {
+    let added = diff.outcomes.iter().filter(|outcome| outcome.old.is_none() && outcome.id.kind == "ConfigMap");
+    let mut added = added.filter_map(|outcome| outcome.new.as_ref());
+    added.any(|map| map.stored["metadata"]["labels"][STAGE_LABEL] == "metadata-version")
+}
+
+fn moves_replicas(diff: &Diff) -> bool {
+    let Shifts { all, brokers: [before, after], is_self_balancing } = Shifts::of(diff);
+    let mut objects = diff.outcomes.iter().filter_map(|outcome| outcome.new.as_ref()).filter(|new| is_rendered(new));
+    let has_balancer =
+        objects.any(|new| new.stored["metadata"]["labels"]["app.kubernetes.io/component"] == "rebalance");
+    let stay_empty = after > before && !is_self_balancing && !has_balancer;
+    before > 0 && (stay_empty || all.iter().any(Shift::needs_job))
 }
 
 /// True if `cpgen plan change` helps with a change: it needs stages, or a StatefulSet of cpgen has to be made again.

@@ -8,6 +8,7 @@ mod monitoring;
 mod nodes;
 pub mod part;
 mod platform;
+mod replication;
 pub mod resolved;
 mod section;
 pub mod security;

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use indexmap::IndexMap;
 use serde::Serialize;
 
+pub(crate) use super::replication::{Replication, TopicGoal, Transit};
+
 /// What the Job of a stage does.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Task {
@@ -24,6 +26,8 @@ pub(crate) enum Task {
     Release(Leaving),
     /// Cancels moves, and removes throttles and cordons.
     Cancel,
+    /// Carries replication factors and values of `min.insync.replicas` to what exists.
+    Replicate(Replication),
     /// Stops all pods with PVCs, takes VolumeSnapshots of this class, and starts the pods again.
     Backup(Option<String>),
     /// A step in the failover of the mirror with this name.
@@ -97,6 +101,7 @@ impl Task {
             Task::Drain(_) => "drain",
             Task::Release(_) => "release",
             Task::Cancel => "cancel",
+            Task::Replicate(_) => "replicas",
             Task::Backup(_) => "backup",
             Task::Mirror(_, MirrorStep::Drill { .. } | MirrorStep::DrillBack { .. }) => "drill",
             Task::Mirror(_, MirrorStep::CatchUp) => "catch-up",
@@ -114,6 +119,7 @@ impl Task {
     /// True if it leaves moves, throttles or cordons behind when the plan is abandoned.
     pub fn moves_data(&self) -> bool {
         matches!(self, Task::Balance | Task::Drain(_))
+            || matches!(self, Task::Replicate(goal) if !goal.replicas.is_empty())
     }
 }
 

@@ -9,6 +9,7 @@ use sha2::{Digest, Sha256};
 
 use super::edge::Transition;
 use super::format::{Action, Edge, FORMAT, Plan, Risk, Rollback, Stage};
+use super::pins::Pins;
 use super::step::{Actions, Back, Step, Way};
 use super::{Folder, Request, Side, UNPLANNABLE, Written, actions, edit, file_key, only};
 use crate::check::Checked;
@@ -54,6 +55,7 @@ pub(super) struct Draft<'a> {
     /// The objects of another program that the cluster has at the start.
     foreign: Vec<Value>,
     stages: Vec<Drafted>,
+    pub pins: Pins,
     pub warnings: Findings,
 }
 
@@ -79,6 +81,11 @@ impl State {
         self.version(&self.values.kafka.version)
     }
 
+    /// Returns the version of the image that Jobs run.
+    pub fn program_version(&self) -> &PlatformVersion {
+        self.values.provisioning.version.as_ref().unwrap_or(self.kafka_version())
+    }
+
     /// Returns the pod templates of brokers, controllers and ZooKeeper.
     fn nodes(&self) -> Vec<&Value> {
         let is_node =
@@ -102,7 +109,7 @@ impl<'a> Draft<'a> {
         let start = Rc::new(State::of(old.clone(), PLAIN, request, &mut Findings::default())?);
         let start_step = Step::new("current", "", "The platform before the first stage. It is here for rollbacks.");
         let (now, foreign, stages) = (start.clone(), Vec::new(), Vec::new());
-        Ok(Draft { request, style, now, target, start, start_step, foreign, stages, warnings })
+        Ok(Draft { request, style, now, target, start, start_step, foreign, stages, pins: Pins::default(), warnings })
     }
 
     /// Lets the plan begin in a cluster that has only `foreign` objects. `step` names and describes the empty folder of the start.
@@ -117,6 +124,10 @@ impl<'a> Draft<'a> {
     /// Returns the values so far and those at the end, and a copy of the first to edit.
     pub fn sides(&self) -> (Rc<State>, Rc<State>, Side) {
         (self.now.clone(), self.target.clone(), self.now.side.clone())
+    }
+
+    pub fn start(&self) -> &State {
+        &self.start
     }
 
     /// Returns an error at a key of the new values.
@@ -155,7 +166,8 @@ impl<'a> Draft<'a> {
     }
 
     /// Adds a stage with these values.
-    pub fn push(&mut self, mut step: Step, side: Side) -> Result<(), Findings> {
+    pub fn push(&mut self, mut step: Step, mut side: Side) -> Result<(), Findings> {
+        self.pins.apply(&mut side);
         let state = Rc::new(self.render(&step, side, None)?);
         let before = std::mem::replace(&mut self.now, state.clone());
         if self.style == Style::Change && step.task.is_none() {
@@ -214,6 +226,7 @@ impl<'a> Draft<'a> {
         for (Drafted { step, state, checked }, (_, name)) in drafted.into_iter().zip(&names) {
             let Step { title, about, then, task, rechecks, handles, needs_of_clients, back, .. } = step;
             let Step { actions, restarts, risks, .. } = step;
+            let handles = |risk: &kube_verdict::diff::Risk| handles(risk) || self.pins.handles(risk);
             folders.insert(name.clone(), Folder { side: state.side.clone(), checked, about, then });
             let is_last = stages.len() + 1 == names.len();
             let transition = self.transition(&folders, &before.0, name);
@@ -302,7 +315,8 @@ impl<'a> Draft<'a> {
         let Way { note, to, detour, deletes, handles } = match back {
             Back::Edges(way) => way,
             Back::IfSafe => {
-                return Ok(match self.transition(folders, own, before).edge(before, false, &|_| false, &[]) {
+                let is_handled = |risk: &kube_verdict::diff::Risk| self.pins.handles(risk);
+                return Ok(match self.transition(folders, own, before).edge(before, false, &is_handled, &[]) {
                     Ok(edge) => Rollback::Edges { edges: vec![edge], note: String::new() },
                     Err(_) => replan("It is not safe to apply the stage before."),
                 });
@@ -328,7 +342,7 @@ impl<'a> Draft<'a> {
             Some(None) => return Ok(replan("This plan has begun after the stage that a rollback leads to.")),
         }
         let edge = |pair: &[String]| {
-            let is_handled = |risk: &kube_verdict::diff::Risk| handles.contains(&risk.rule);
+            let is_handled = |risk: &kube_verdict::diff::Risk| handles.contains(&risk.rule) || self.pins.handles(risk);
             self.transition(folders, &pair[0], &pair[1]).edge(&pair[1], false, &is_handled, self.request.accepted)
         };
         let mut edges = path.windows(2).map(edge).collect::<Result<Vec<Edge>, _>>()?;

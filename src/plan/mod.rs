@@ -11,6 +11,7 @@ pub(crate) mod folder;
 pub(crate) mod format;
 mod kind;
 mod page;
+mod pins;
 mod restore;
 mod side;
 mod step;
@@ -73,6 +74,7 @@ type Kind = fn(&mut Draft) -> Result<(), Findings>;
 /// The kinds of changes, in the order of their stages.
 const KINDS: &[Kind] = &[
     kind::scaling::clean_up,
+    kind::replication::hold,
     kind::certificates::stages,
     kind::storage::grow,
     kind::upgrade::on_zookeeper,
@@ -83,8 +85,13 @@ const KINDS: &[Kind] = &[
     kind::controller_listener::stages,
     kind::listeners::stages,
     kind::authorization::stages,
+    // Again, for the internal topics that an upgrade has brought.
+    kind::replication::hold,
+    kind::replication::lower,
     kind::scaling::add,
+    kind::replication::raise,
     kind::rest::stage,
+    kind::replication::finish,
     kind::scaling::remove,
     kind::upgrade::metadata,
 ];

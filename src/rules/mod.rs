@@ -20,6 +20,7 @@ const PAGES: &[&str] = &[
     include_str!("backup.md"),
     include_str!("schemas.md"),
     include_str!("teams.md"),
+    include_str!("change.md"),
     include_str!("security.md"),
     include_str!("pods.md"),
     include_str!("flags.md"),

@@ -163,7 +163,7 @@ pub const COMPONENT: Component = Component {
 const FIRST: (u32, u32) = (7, 3);
 
 /// The topic of the probe.
-const TOPIC: &str = "cpgen-probe";
+pub(crate) const TOPIC: &str = "cpgen-probe";
 
 fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     let own = &context.values.monitoring.lag;

@@ -7,6 +7,7 @@ pub mod listeners;
 pub mod migration;
 pub mod quorum;
 pub mod released;
+pub mod replication;
 pub mod rest;
 pub mod scaling;
 pub mod storage;

@@ -4,17 +4,24 @@ use kube_verdict::source::Findings;
 
 use super::{scaling, upgrade};
 use crate::model::security::{Interface, interfaces};
+use crate::plan::Side;
 use crate::plan::draft::{Draft, State};
 use crate::plan::step::{Back, Step};
 
 /// Applies the new values, except what later stages change.
 pub(in crate::plan) fn stage(draft: &mut Draft) -> Result<(), Findings> {
     let (now, target, _) = draft.sides();
-    let mut next = target.side.clone();
-    upgrade::hold(&now, &target, &mut next);
-    scaling::hold(&now, &target, &mut next);
     let step = Step::new("apply", "Apply the new values", "These settings need no order among themselves.");
-    draft.push(Step { back: Back::IfSafe, needs_of_clients: changed_interfaces(&now, &target), ..step }, next)
+    let needs_of_clients = changed_interfaces(&now, &target);
+    draft.push(Step { back: Back::IfSafe, needs_of_clients, ..step }, values(&now, &target))
+}
+
+/// Returns the new values, with the brokers and the metadata version that later stages change.
+pub(super) fn values(now: &State, target: &State) -> Side {
+    let mut next = target.side.clone();
+    upgrade::hold(now, target, &mut next);
+    scaling::hold(now, target, &mut next);
+    next
 }
 
 /// Names the HTTP interfaces that their clients must call in another way. A server has only one.

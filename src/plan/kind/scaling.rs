@@ -23,7 +23,7 @@ pub(super) fn pairs<'s>(now: &'s State, target: &'s State) -> Vec<(&'s Pool, Opt
 }
 
 /// Returns what leaves, and the PVCs that are left over.
-fn leaving(now: &State, target: &State) -> (Leaving, Vec<String>) {
+pub(super) fn leaving(now: &State, target: &State) -> (Leaving, Vec<String>) {
     let (mut leaving, mut unused) = (Leaving::default(), Vec::new());
     for (old, new) in pairs(now, target).into_iter().filter(|(old, _)| old.roles.is_broker) {
         let (had, pods) = (old.nodes.len(), new.map_or(0, |new| new.nodes.len()));
@@ -49,7 +49,7 @@ fn removes(now: &State, target: &State) -> bool {
 }
 
 /// Lets the Jobs of the plan be the only ones that move partitions, with the throttle of the new values.
-fn pause_others(target: &State, next: &mut Side) {
+pub(super) fn pause_others(target: &State, next: &mut Side) {
     next.take(&REBALANCE, &target.side);
     next.set(&["kafka", "rebalance", "enabled"], false);
 }
@@ -68,7 +68,7 @@ fn cancel() -> Step {
     Step { task: Some(Task::Cancel), ..Step::new("cancel", "Cancel the moves", about) }
 }
 
-fn cancelling(side: &Side) -> Back {
+pub(super) fn cancelling(side: &Side) -> Back {
     let note = "Moves in progress are cancelled, and throttles and cordons are removed. Finished moves stay.";
     Back::Edges(Way { note, detour: Some(Box::new((cancel(), side.clone()))), ..Way::default() })
 }
@@ -93,7 +93,7 @@ pub(in crate::plan) fn add(draft: &mut Draft) -> Result<(), Findings> {
     };
     let pools = target.platform.cluster.pools_of(&COMPONENT).filter(|pool| pool.roles.is_broker);
     let grown: Vec<&Pool> = pools.filter(|pool| count(&now, pool).unwrap_or(0) < pool.nodes.len()).collect();
-    if grown.is_empty() || !now.values.kafka.enabled || is_balanced_anyway && !removes {
+    if grown.is_empty() || !now.values.kafka.enabled || is_balanced_anyway && !removes && draft.pins.is_empty() {
         return Ok(());
     }
     for pool in grown {
@@ -107,6 +107,9 @@ pub(in crate::plan) fn add(draft: &mut Draft) -> Result<(), Findings> {
     let (about, task) = match removes {
         true => {
             ("The new brokers start empty. They get their partitions when the old ones are drained.".to_owned(), None)
+        }
+        false if now.values.is_self_balancing() => {
+            ("The new brokers start, and Self-Balancing fills them.".to_owned(), None)
         }
         false => {
             (format!("The new brokers start, and a Job moves partitions to them. {PROGRESS}"), Some(Task::Balance))

@@ -8,7 +8,7 @@ use super::Pair;
 use super::side::Side;
 use super::words::{quoted, range};
 use crate::dialect::cpgen;
-use crate::platform::process::{Process, Program};
+use crate::platform::process::{Origin, Process, Program};
 
 pub fn risks(pair: &Pair) -> Vec<Risk> {
     let Pair { old, new, .. } = pair;
@@ -30,7 +30,7 @@ pub fn risks(pair: &Pair) -> Vec<Risk> {
 }
 
 /// True if a node takes part in a migration from ZooKeeper to KRaft.
-fn migrates(one: &Process) -> bool {
+pub fn migrates(one: &Process) -> bool {
     one.get("zookeeper.metadata.migration.enable") == Some("true")
 }
 
@@ -173,6 +173,28 @@ pub fn removed(old: &Process, before: &Side, after: &Side) -> Option<Risk> {
         );
         let instead = "keep them (in cpgen's values, the role `controller` in `kafka` or a pool replaces the controllers of `kraft`)";
         old.risk(Stake::Data, QUORUM, sentence, instead)
+    })
+}
+
+/// Returns the risk of controllers that leave while others stay. Each has registered the feature levels that it knows.
+pub fn leaving(old: &Process, before: &Side, after: &Side) -> Option<Risk> {
+    let kept = |node: &Process| after.process(node).filter(|new| new.is_controller()).map_or(0, |new| new.replicas);
+    let is_unreadable = after.has(old.id) && after.process(old).is_none();
+    let has_quorum = || before.cluster(old).any(|node| node.is_controller() && kept(node) > 0);
+    let count = old.replicas - kept(old);
+    (old.is_controller() && old.origin == Origin::Container && count > 0 && !is_unreadable && has_quorum()).then(|| {
+        let controllers = match old.first_id {
+            Some(first) if count == 1 => format!("controller {} stays", first.saturating_add(kept(old))),
+            Some(first) => format!("controllers {} stay", range(first.saturating_add(kept(old)), count)),
+            None => "the controllers that leave stay".to_owned(),
+        };
+        let sentence = format!(
+            "{controllers} registered with today's version, and Kafka up to 4.3 cannot unregister a controller: after the next \
+             upgrade, it refuses newer metadata versions and features"
+        );
+        let instead = "keep them; otherwise start them again with the same ids and the new version before each raise of the \
+                       metadata version";
+        old.risk(Stake::Service, "stale-controller", sentence, instead)
     })
 }
 

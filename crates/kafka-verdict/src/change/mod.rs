@@ -6,11 +6,15 @@
 
 mod brokers;
 mod clients;
+mod creation;
+mod erased;
 mod exposed;
+mod internal_topics;
 mod metadata;
 mod number;
 mod queries;
 mod query_names;
+mod replication;
 mod retention;
 mod security;
 mod side;
@@ -26,6 +30,8 @@ use std::collections::HashSet;
 use kube_verdict::diff::{Object, Risk};
 
 use crate::platform::process::{Origin, Process};
+#[doc(hidden)]
+pub use replication::{Count, Replication, Setting};
 pub use side::Provisioned;
 use side::Side;
 
@@ -39,7 +45,7 @@ struct Pair<'a> {
 
 type Check = fn(&Pair) -> Vec<Risk>;
 
-const CHECKS: [Check; 11] = [
+const CHECKS: [Check; 13] = [
     metadata::risks,
     versions::risks,
     storage::risks,
@@ -51,6 +57,8 @@ const CHECKS: [Check; 11] = [
     writes::risks,
     workers::risks,
     queries::risks,
+    creation::risks,
+    erased::risks,
 ];
 
 /// The checks of properties that an operator passes on. It protects disks, nodes and versions itself.
@@ -67,6 +75,7 @@ pub fn risks<'o>(
     let (before, after) = (Side::read(old, of_old), Side::read(new, of_new));
     let mut risks = topics::risks(&before, &after);
     for old in &before.processes {
+        risks.extend(metadata::leaving(old, &before, &after));
         match after.process(old) {
             Some(new) => {
                 let pair = Pair { old, new, before: &before, after: &after };

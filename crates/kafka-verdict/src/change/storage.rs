@@ -1,6 +1,7 @@
 //! The disks on which brokers, controllers and ZooKeeper keep their data.
 
 use kube_verdict::diff::{Risk, Stake};
+use kube_verdict::pod::items;
 
 use super::Pair;
 use super::words::quoted;
@@ -64,34 +65,53 @@ fn reordered(old: &Process, new: &Process, kept: &[Place]) -> Option<Risk> {
 
 /// Returns the folders on claims in which a process keeps its data.
 fn places(process: &Process) -> impl Iterator<Item = Place> {
-    let (properties, default): (&[&str], &[&str]) = match process.program {
-        // The images of ZooKeeper have fixed folders.
-        Program::ZooKeeper => (&["dataDir", "dataLogDir"], &["/var/lib/zookeeper/data", "/var/lib/zookeeper/log"]),
-        _ => (&["log.dirs", "log.dir", "metadata.log.dir"], &["/var/lib/kafka/data"]),
-    };
-    // `log.dirs` has precedence over `log.dir`.
-    let is_ignored = |property: &str| property == "log.dir" && process.get("log.dirs").is_some();
-    let set = properties.iter().filter(|property| !is_ignored(property)).flat_map(|property| process.list(property));
-    let mut folders: Vec<&str> = set.collect();
-    if folders.is_empty() {
-        folders = default.to_vec();
-    }
-    folders.into_iter().filter_map(|folder| place(folder, &process.mounts))
+    folders(process).into_iter().filter_map(|folder| place(folder, &process.mounts))
 }
+
+/// Returns the folders in which a Kafka node or a ZooKeeper server keeps its data.
+pub fn folders<'p>(process: &'p Process) -> Vec<&'p str> {
+    if process.program != Program::ZooKeeper {
+        return log_folders(process).into_iter().chain(process.get("metadata.log.dir")).collect();
+    }
+    let set: Vec<&str> = ["dataDir", "dataLogDir"].iter().flat_map(|property| process.list(property)).collect();
+    // The images of ZooKeeper have fixed folders.
+    if set.is_empty() { vec!["/var/lib/zookeeper/data", "/var/lib/zookeeper/log"] } else { set }
+}
+
+/// Returns the folders with the partitions of a broker. A controller may have none.
+pub fn log_folders<'p>(node: &'p Process) -> Vec<&'p str> {
+    match ["log.dirs", "log.dir"].iter().find(|property| node.get(property).is_some()) {
+        Some(property) => node.list(property).collect(),
+        None if node.get("metadata.log.dir").is_some() => Vec::new(),
+        None => vec![KAFKA_FOLDER],
+    }
+}
+
+/// The folder of Confluent's images.
+const KAFKA_FOLDER: &str = "/var/lib/kafka/data";
 
 /// Returns the folder in which a Kafka node keeps its metadata.
-fn metadata(node: &Process) -> Option<Place> {
+pub fn metadata_folder<'p>(node: &'p Process) -> &'p str {
     let first = ["metadata.log.dir", "log.dirs", "log.dir"].iter().find_map(|property| node.list(property).next());
-    place(first.unwrap_or("/var/lib/kafka/data"), &node.mounts)
+    first.unwrap_or(KAFKA_FOLDER)
 }
 
-fn place(folder: &str, mounts: &[Mount]) -> Option<Place> {
+fn metadata(node: &Process) -> Option<Place> {
+    place(metadata_folder(node), &node.mounts)
+}
+
+/// Returns the mount that contains a folder, and the path below it.
+fn mount<'m>(folder: &str, mounts: &'m [Mount]) -> Option<(&'m Mount, String)> {
     let below = |mount: &Mount| {
         let rest = folder.strip_prefix(mount.path.trim_end_matches('/'))?;
         (rest.is_empty() || rest.starts_with('/')).then(|| rest.trim_matches('/').to_owned())
     };
     let inside = mounts.iter().filter_map(|mount| Some((mount, below(mount)?)));
-    let (mount, rest) = inside.max_by_key(|(mount, _)| mount.path.len())?;
+    inside.max_by_key(|(mount, _)| mount.path.len())
+}
+
+fn place(folder: &str, mounts: &[Mount]) -> Option<Place> {
+    let (mount, rest) = mount(folder, mounts)?;
     let folder = format!("{}/{rest}", mount.sub_path.trim_matches('/'));
     Some(Place { claim: mount.claim.clone()?, folder: folder.trim_matches('/').to_owned() })
 }
@@ -99,4 +119,12 @@ fn place(folder: &str, mounts: &[Mount]) -> Option<Place> {
 /// True if a folder outlives its pod.
 pub fn has_claim(folder: &str, process: &Process) -> bool {
     place(folder, &process.mounts).is_some()
+}
+
+/// True if it is certain that a folder goes with its pod: it is on an `emptyDir` or an `ephemeral` volume, or the pod has no
+/// disk at all.
+pub fn is_ephemeral(folder: &str, process: &Process) -> bool {
+    let Some((mount, _)) = mount(folder, &process.mounts) else { return process.mounts.is_empty() };
+    let mut volumes = items(process.pod, "volumes");
+    mount.is_empty_dir || volumes.any(|volume| volume["name"] == *mount.volume && volume.get("ephemeral").is_some())
 }

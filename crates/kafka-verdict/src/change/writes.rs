@@ -1,6 +1,7 @@
 //! Which messages brokers accept, and how many replicas must have them.
 
 use kube_verdict::diff::{Risk, Stake};
+use kube_verdict::source::counted;
 
 use super::Pair;
 use super::number::number;
@@ -11,7 +12,7 @@ pub fn risks(pair: &Pair) -> Vec<Risk> {
     if pair.old.program != Program::Kafka || !pair.old.is_broker() {
         return Vec::new();
     }
-    [size(pair.old, pair.new), spare(pair), election(pair)].into_iter().flatten().collect()
+    [size(pair.old, pair.new), spare(pair), early(pair), election(pair)].into_iter().flatten().collect()
 }
 
 fn size(old: &Process, new: &Process) -> Option<Risk> {
@@ -37,6 +38,23 @@ fn spare(pair: &Pair) -> Option<Risk> {
         );
         let instead = format!("set `min.insync.replicas` to {} at most, so that one broker can be missing", replicas - 1);
         new.risk(Stake::Service, "spare-replica", sentence, instead)
+    })
+}
+
+/// Before Kafka 3.7, a topic with fewer replicas than `min.insync.replicas` takes no write with `acks=all` (KAFKA-15583).
+fn early(Pair { old, new, before, .. }: &Pair) -> Option<Risk> {
+    let (was, needed) = (number(old, "min.insync.replicas")?, number(new, "min.insync.replicas")?);
+    let factors = ["default.replication.factor", "offsets.topic.replication.factor"];
+    let replicas = factors.iter().filter_map(|property| number(old, property)).min()?.min(before.brokers(old));
+    let is_capped = new.image.is_none_or(|image| image.kafka >= (3, 7));
+    (!is_capped && replicas > 0 && was <= replicas && replicas < needed).then(|| {
+        let sentence = format!(
+            "`min.insync.replicas` rises to {needed}, and the topics that exist have {}: their writes with `acks=all` fail, and so \
+             do the commits of offsets",
+            counted(replicas, "replica")
+        );
+        let instead = "first give these topics more replicas, and only then raise the minimum (`cpgen plan change` writes the stages)";
+        new.risk(Stake::Service, "few-replicas", sentence, instead)
     })
 }
 

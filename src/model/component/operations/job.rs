@@ -91,7 +91,7 @@ fn describe(context: &Context, task: &Task) -> Value {
             operation["hosts"] = brokers().map(|node| node.host.as_str()).collect();
             operation["jolokiaPort"] = own.roll_gate.port.0.into();
         }
-        Task::DryRun | Task::Balance | Task::Drain(_) | Task::Release(_) | Task::Cancel => {
+        Task::DryRun | Task::Balance | Task::Drain(_) | Task::Release(_) | Task::Cancel | Task::Replicate(_) => {
             // Platforms that share an external Kafka must share the lock too.
             operation["record"] = "__cpgen-operations".into();
             operation["remaining"] = json!(leaving.remaining);
@@ -101,6 +101,9 @@ fn describe(context: &Context, task: &Task) -> Value {
                 "excludedTopics": own.rebalance.excluded_topics,
             });
         }
+    }
+    if let Task::Replicate(goal) = task {
+        operation["replication"] = json!(goal);
     }
     operation
 }
