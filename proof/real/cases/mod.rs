@@ -23,6 +23,7 @@ mod rolling;
 mod scaling;
 mod scheduling;
 mod securing;
+mod status;
 mod strict;
 mod surroundings;
 mod taking_over;
@@ -133,6 +134,7 @@ pub const CASES: &[&[Case]] = &[
     planning::CASES,
     scaling::CASES,
     strict::CASES,
+    status::CASES,
     failover::CASES,
     backup::CASES,
     bitnami::CASES,
