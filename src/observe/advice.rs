@@ -19,12 +19,14 @@ const REQUIREMENTS: &str = "cpgen show requirements";
 const CLASS: &str = "Correct the property that names this class, or add its jar. Then apply again.";
 const SECRET: &str = "Create the Secret with this key. The pod then starts by itself.";
 pub const GROW_DISK: &str = "Raise `size` of this disk in the values and apply them. Then shorten the retention.";
+const MAPPED_FILE: &str = "Java fails like this when the disk of a memory-mapped index is full. Raise `size` of the disk, and apply the values.";
 pub const MORE_MEMORY: &str = "Raise `resources.limits.memory`, or lower `heap`. Then apply again.";
 
 /// The first match counts.
 const ADVICE: &[Advice] = &[
     advice("disk-full", &["no space left on device"], GROW_DISK, "cpgen explain KafkaDiskNearlyFull"),
     advice("disk-full", &["disk quota exceeded"], GROW_DISK, "cpgen explain KafkaDiskNearlyFull"),
+    advice("disk-full", &["internalerror", "unsafe memory access"], MAPPED_FILE, "cpgen explain KafkaDiskNearlyFull"),
     advice("out-of-memory", &["oomkilled"], MORE_MEMORY, ""),
     advice(
         "out-of-memory",

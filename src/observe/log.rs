@@ -43,12 +43,17 @@ impl Entry {
         let lower = || self.message.to_lowercase();
         self.level == "FATAL"
             || self.is_error() && FATAL.iter().any(|word| lower().contains(word))
+            || self.level.is_empty() && self.message.contains(" FAILED: ")
             || self.level.is_empty() && LAST_WORDS.iter().any(|start| self.message.starts_with(start))
     }
 
     fn root(&self) -> String {
         self.exceptions.last().unwrap_or(&self.message).clone()
     }
+}
+
+pub fn has_fatal_error(log: &str) -> bool {
+    entries(log).iter().any(Entry::is_fatal)
 }
 
 /// Returns why a process has ended.

@@ -48,11 +48,20 @@ fn a_crash_has_the_root_cause_of_its_first_fatal_error() {
         ),
         ("ERROR: refusing to format /a\n", "crash: ERROR: refusing to format /a"),
         ("[2026] INFO first (a.B)\nlast words\n", "crash: last words"),
+        ("topic a FAILED: too few brokers\ntopics: 1 failed\n", "crash: topic a FAILED: too few brokers"),
+        (
+            "[2026] ERROR Encountered fatal fault (a.B)\njava.lang.InternalError: a fault occurred in an unsafe memory access\n",
+            "disk-full: java.lang.InternalError: a fault occurred in an unsafe memory access",
+        ),
         ("", "crash: its log is empty"),
     ] {
         site.write("orders-kafka-2", "log", log);
         assert_eq!(site.first_problem(), format!("{cause} (exit code 1)"));
     }
+    site.write("orders-kafka-2", "previous", "unable to retrieve container logs for containerd://5ef1");
+    assert!(site.first_problem().contains("the kubelet has deleted it"));
+    site.write("orders-kafka-2", "log", MISSING_CLASS);
+    assert!(site.first_problem().starts_with("missing-class"));
     site.forbid("logs", "get", "pods/log");
     assert!(site.first_problem().contains("you may not get pods/log"));
 }

@@ -10,7 +10,7 @@ fi
 case $1 in
   config) printf streaming ;;
   get) cat "lists/${2%%[.,]*}" ;;
-  logs) cat "pods/$2/log" 2>/dev/null || true ;;
+  logs) { [[ $* == *--previous* ]] && cat "pods/$2/previous" || cat "pods/$2/log" || true; } 2>/dev/null ;;
   exec)
     root=$PWD/pods/$2
     while [ "$1" != -- ]; do shift; done

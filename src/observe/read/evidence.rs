@@ -10,7 +10,7 @@ use crate::manifest::json::text;
 use crate::observe::cause::{self, LogSource};
 use crate::observe::health::{clients, workloads};
 use crate::observe::rollout;
-use crate::observe::{Evidence, Fact, Observation, pod};
+use crate::observe::{Evidence, Fact, Observation, log, pod};
 
 /// A broker with many partitions logs thousands of lines between its fatal error and its end.
 const TAIL_LINES: usize = 5000;
@@ -79,8 +79,22 @@ pub(crate) fn warnings(namespace: &str) -> Query {
 fn logs(kubectl: &dyn Kubectl, namespace: &str, sources: &[(&Value, LogSource)]) -> BTreeMap<String, Fact<String>> {
     let read = |(pod, source): &(&Value, LogSource)| {
         let (pod, container, is_previous) = (pod::name(pod), Some(source.container), source.is_previous);
-        let log = kubectl.logs(&Logs { namespace, pod, container, is_previous, tail: Some(TAIL_LINES) });
-        (pod.to_owned(), log.map_or_else(|error| Fact::Unknown(why(&error)), Fact::Known))
+        (pod.to_owned(), log_of(kubectl, Logs { namespace, pod, container, is_previous, tail: Some(TAIL_LINES) }))
     };
     at_once(sources, read).into_iter().collect()
+}
+
+fn log_of(kubectl: &dyn Kubectl, request: Logs) -> Fact<String> {
+    // The kubelet sends this text as if it were the log.
+    let is_gone = |text: &str| text.starts_with("unable to retrieve container logs");
+    match kubectl.logs(&request) {
+        Ok(text) if is_gone(&text) => {
+            // It deletes the log of one run as soon as the next has failed too.
+            let other = kubectl.logs(&Logs { is_previous: !request.is_previous, ..request }).ok();
+            let other = other.filter(|text| log::has_fatal_error(text));
+            other.map_or(Fact::Unknown("the kubelet has deleted it".to_owned()), Fact::Known)
+        }
+        Ok(text) => Fact::Known(text),
+        Err(error) => Fact::Unknown(why(&error)),
+    }
 }
