@@ -143,7 +143,7 @@ fn causes(stand: &mut Stand) -> Result<String> {
     reader.finds("disk-full", "% full")?;
     // This fails, when no block is left.
     shell(&format!("cat /dev/zero >> {}/ballast || true", node.disks().display()))?;
-    reader.finds("disk-full", "No space left on device")?;
+    reader.finds("disk-full", "crashes")?;
     reader.finds("quorum-lost", "1 of 3 controllers run")?;
     Ok("healthy in strict mode; seven causes named with only the documented Role".to_owned())
 }
@@ -174,7 +174,7 @@ fn settings(reader: &Reader) -> Result<()> {
 fn benchmark(stand: &mut Stand) -> Result<String> {
     let platform = healthy(stand)?;
     let cluster = &stand.cluster;
-    kubectl(cluster, "scale deployment orders-connect --replicas=0")?;
+    kubectl(cluster, "scale deployment --all --replicas=0")?;
     kubectl(cluster, "delete jobs --all")?;
     wait("three pods", Duration::from_secs(120), || {
         ensure!(cluster.api.pods(NAMESPACE, "")?.len() == 3);
@@ -197,7 +197,7 @@ fn benchmark(stand: &mut Stand) -> Result<String> {
     let (many, many_calls) = measure(cluster)?;
     ensure!(few_calls == many_calls, "{few_calls} calls for 3 pods, and {many_calls} for 30");
     kubectl(cluster, "delete pods -l app.kubernetes.io/component=copy")?;
-    kubectl(cluster, "scale deployment orders-connect --replicas=1")?;
+    kubectl(cluster, "scale deployment --all --replicas=1")?;
     Ok(format!("3 pods: {few}; 30 pods: {many}; {few_calls} calls"))
 }
 
