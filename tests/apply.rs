@@ -1,4 +1,11 @@
-//! What `cpgen apply` does before it has a cluster. The cases `applying::` of the proofs have one.
+//! `cpgen apply`. This file has what happens before a cluster answers, and its modules use a cluster in memory. The cases
+//! `applying::` of the proofs have a real API server.
+
+mod carried;
+mod histories;
+mod lab;
+mod owners;
+mod second_day;
 
 use std::os::unix::fs::PermissionsExt;
 

@@ -22,7 +22,7 @@ const CPGEN: Table = &[
     ("render", &["model", "reach", "renamed"]),
     ("manifest", &["render"]),
     ("check", &["manifest"]),
-    ("pipeline", &["values", "model", "render", "manifest", "check"]),
+    ("pipeline", &["values", "renamed", "model", "render", "manifest", "check"]),
     ("change", &["model"]),
     ("secrets", &["model"]),
     ("import", &["values", "model", "secrets"]),
@@ -31,7 +31,7 @@ const CPGEN: Table = &[
     ("plan", &["values", "renamed", "model", "render", "manifest", "check", "pipeline", "change", "emit"]),
     ("cluster", &["manifest"]),
     ("observe", &["model", "manifest", "cluster"]),
-    ("apply", &["model", "manifest", "change", "overview", "plan", "cluster", "observe"]),
+    ("apply", &["model", "manifest", "pipeline", "change", "overview", "plan", "cluster", "observe"]),
     ("cli", &["import", "emit"]),
     (
         "commands",

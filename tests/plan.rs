@@ -31,7 +31,10 @@ fn each_stage_is_what_its_values_render() {
         let out = format!("alone-{stage}/");
         let run = folder.run(&["render", "--set", set, "--output-dir", &out]);
         assert_eq!(run.code, 0, "{}", run.stderr);
-        assert!(below(&folder, &out) == below(&folder, &format!("plan/{stage}/")), "{stage} differs");
+        // A stage sets the version of each component, so the values that it carries differ.
+        let objects =
+            |top: &str| below(&folder, top).into_iter().filter(|(file, _)| !file.starts_with("rendered-values/"));
+        assert!(objects(&out).eq(objects(&format!("plan/{stage}/"))), "{stage} differs");
     }
 }
 

@@ -39,7 +39,7 @@ fn each_failover_begins_with_a_drill_and_ends_at_the_new_values() {
     for (flags, names, end) in [
         (&[][..], "01-drill 02-catch-up 03-stop 04-promote 05-finish", &stopped[..]),
         (&["--source-lost"], "01-drill 02-stop 03-promote 04-finish", &stopped),
-        (&["--back", stopped[0], stopped[1]], "01-drill 02-empty 03-mirror", &[]),
+        (&["--back", stopped[0], stopped[1]], "01-drill 02-empty 03-mirror", &["--set", "mirrors.old.state=running"]),
     ] {
         let folder = Folder::new();
         let stages = stages(&folder, &[&["failover"], &MIRROR[..], flags].concat());

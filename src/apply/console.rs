@@ -2,17 +2,18 @@
 
 use std::collections::HashMap;
 use std::fmt::Display;
-use std::io::{self, IsTerminal, Write};
 use std::time::Duration;
 
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 use kube_verdict::source::visible;
 
-use super::status::Status;
-use super::{Error, Options, Result};
+use super::risks::Objection;
+use super::{Error, Host, Options, Result};
+use crate::observe::rollout::Rollout;
 use crate::plan::visible_lines;
 
-pub struct Console {
+pub struct Console<'a> {
+    host: &'a dyn Host,
     accepted: Vec<String>,
     /// True if there is somebody to ask.
     asks: bool,
@@ -27,16 +28,13 @@ pub struct Console {
     wanted: Vec<String>,
 }
 
-impl Console {
-    pub fn new(options: &Options) -> Result<Console> {
-        let is_terminal = io::stderr().is_terminal();
+impl<'a> Console<'a> {
+    pub fn new(options: &Options, host: &'a dyn Host) -> Console<'a> {
         let asks = !options.is_confirmed && !options.is_dry_run;
-        if asks && !(is_terminal && io::stdin().is_terminal()) {
-            return Err(Error::Usage("there is no terminal to ask on; pass --yes, or --dry-run".to_owned()));
-        }
-        let screen = Some(MultiProgress::new()).filter(|screen| is_terminal && !screen.is_hidden());
+        let screen = host.has_screen().then(MultiProgress::new).filter(|screen| !screen.is_hidden());
         let (accepted, is_dry_run, colour) = (options.accepted.clone(), options.is_dry_run, options.colour);
-        Ok(Console {
+        Console {
+            host,
             accepted,
             asks,
             is_dry_run,
@@ -45,13 +43,13 @@ impl Console {
             bars: HashMap::new(),
             said: HashMap::new(),
             wanted: Vec::new(),
-        })
+        }
     }
 
     /// Prints lines. The cluster's text may have control characters.
     pub fn say(&self, text: impl Display) {
         let text = visible_lines(&format!("{text}\n"));
-        let print = || drop(io::stderr().write_all(text.as_bytes()));
+        let print = || self.host.print(&text);
         match &self.screen {
             Some(screen) => screen.suspend(print),
             None => print(),
@@ -59,9 +57,8 @@ impl Console {
     }
 
     fn ask(&self, question: &str) -> bool {
-        eprint!("{} [y/N] ", visible(question));
-        let mut answer = String::new();
-        io::stdin().read_line(&mut answer).is_ok() && ["y", "yes"].contains(&answer.trim().to_lowercase().as_str())
+        self.host.print(&format!("{} [y/N] ", visible(question)));
+        self.host.answer().is_some_and(|answer| ["y", "yes"].contains(&answer.trim().to_lowercase().as_str()))
     }
 
     pub fn confirm(&self, question: &str) -> Result<()> {
@@ -76,17 +73,18 @@ impl Console {
         self.accepted.iter().any(|accepted| accepted == name)
     }
 
-    /// Shows a danger, and asks about it unless its name is accepted. [`Console::settle`] then stops the run.
-    pub fn warn(&mut self, name: &str, danger: impl Display) {
-        self.say(format!("risk[{name}]: {danger}"));
-        if self.is_accepted(name) || self.wanted.iter().any(|wanted| wanted == name) {
-            return;
+    /// Shows objections, and asks about each whose name is not accepted. [`Console::settle`] then stops the run.
+    pub fn object(&mut self, objections: impl IntoIterator<Item = Objection>) {
+        for Objection { name, text } in objections {
+            self.say(format!("risk[{name}]: {text}"));
+            if !self.is_accepted(&name) && !self.wanted.contains(&name) {
+                let is_accepted = self.asks && self.wanted.is_empty() && self.ask(&format!("Accept {name}?"));
+                if is_accepted { &mut self.accepted } else { &mut self.wanted }.push(name);
+            }
         }
-        let is_accepted = self.asks && self.wanted.is_empty() && self.ask(&format!("Accept {name}?"));
-        if is_accepted { &mut self.accepted } else { &mut self.wanted }.push(name.to_owned());
     }
 
-    /// Fails if a danger has not been accepted.
+    /// Fails if an objection has not been accepted.
     pub fn settle(&self) -> Result<()> {
         let verb = if self.is_dry_run { "would stop" } else { "stopped" };
         match self.wanted.is_empty() {
@@ -98,7 +96,7 @@ impl Console {
     }
 
     /// Shows how far an object is, and why a pod of it is stuck.
-    pub fn show(&mut self, name: &str, status: &Status, reason: &str) {
+    pub fn show(&mut self, name: &str, status: &Rollout, reason: &str) {
         let Some(screen) = &self.screen else {
             let line = format!("  {name}: {}{}{reason}", status.text, if reason.is_empty() { "" } else { "\n    " });
             if self.said.insert(name.to_owned(), line.clone()).as_ref() != Some(&line) {
@@ -111,7 +109,7 @@ impl Console {
             let template = format!("  {{spinner:{colours}}} {{prefix:48!}} {{bar:12{colours}}} {{msg}}");
             let style = ProgressStyle::with_template(&template).unwrap_or_else(|_| ProgressStyle::default_bar());
             let bar = screen.add(ProgressBar::new(1).with_style(style.tick_chars("|/-\\✓")).with_prefix(visible(name)));
-            bar.enable_steady_tick(Duration::from_millis(200));
+            bar.enable_steady_tick(Duration::from_millis(500));
             bar
         });
         if bar.is_finished() {
@@ -132,7 +130,7 @@ impl Console {
         if let Some(screen) = self.screen.as_mut().filter(|_| !self.bars.is_empty()) {
             self.bars.drain().filter(|(_, bar)| !bar.is_finished()).for_each(|(_, bar)| bar.abandon());
             *screen = MultiProgress::new();
-            eprintln!();
+            self.host.print("\n");
         }
     }
 }

@@ -1,134 +1,151 @@
-//! One run at a time for each platform. A Lease expires when others see it stand still, so clocks need not agree.
+//! One run at a time for each platform: the Lease `NAME-apply`.
+//!
+//! A run creates the Lease, writes to it every [`HEARTBEAT`], and deletes it at its end. Another run takes it over when it has
+//! seen it stand still for [`DURATION`], so clocks need not agree.
+//!
+//! - Each write is conditional: a renewal on the holder, and a takeover on the version that has stood still.
+//! - [`Lease::check`] comes before each change, and passes only if the last renewal began less than [`TRUSTED`] ago.
 
-use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
-use std::sync::{Arc, Mutex, PoisonError};
-use std::thread::JoinHandle;
-use std::time::{Duration, Instant};
+use std::sync::mpsc::{Receiver, RecvTimeoutError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 
 use super::console::Console;
-use super::kubectl::Kubectl;
-use super::record::{LABEL, name};
-use super::{Error, Result};
-use crate::manifest::json::text;
+use super::{Error, Host, Result};
+use crate::cluster::{Cascade, ErrorKind, Kubectl, ObjectRef, Patch};
+use crate::observe::record::{LABEL, holder, name};
 
-const SECONDS: u64 = 30;
-const HEARTBEAT: Duration = Duration::from_secs(SECONDS / 6);
+const DURATION: Duration = Duration::from_secs(30);
+const TRUSTED: Duration = Duration::from_secs(20);
+/// Each heartbeat starts kubectl, which is most of the CPU time of a run that waits.
+const HEARTBEAT: Duration = Duration::from_secs(14);
+const POLL: Duration = Duration::from_secs(2);
 
-pub struct Lease {
-    claim: Arc<Claim>,
-    /// Dropping the sender ends the thread.
-    heartbeat: Option<(Sender<()>, JoinHandle<()>)>,
-}
-
-struct Claim {
-    kubectl: Kubectl,
-    name: String,
+pub struct Lease<'a> {
+    kubectl: &'a dyn Kubectl,
+    host: &'a dyn Host,
+    namespace: String,
+    platform: String,
+    name: ObjectRef,
     holder: String,
-    /// The number of renewals, and when the last one that has worked began.
-    renewed: Mutex<(u64, Instant)>,
+    renewal: Mutex<Renewal>,
 }
 
-impl Claim {
-    /// Writes the holder and a new count, if the field at `path` has the value `expected`.
-    fn patch(&self, path: &str, expected: &Value) -> Result<bool> {
-        let mut renewed = self.renewed.lock().unwrap_or_else(PoisonError::into_inner);
-        renewed.0 += 1;
-        let begin = Instant::now();
-        let patch = json!([
-            { "op": "test", "path": path, "value": expected },
-            { "op": "add", "path": "/spec", "value": self.spec() },
-            { "op": "add", "path": "/metadata/annotations", "value": { "cpgen.dev/heartbeat": renewed.0.to_string() } },
-        ]);
-        let answer = self.kubectl.ask(&["patch", &self.name, "--type=json", "-p", &patch.to_string()], "")?;
-        if answer.is_success {
-            renewed.1 = begin;
-        } else if !["invalid", "(Conflict)", "(NotFound)"].iter().any(|word| answer.errors.contains(word)) {
-            return Err(answer.failure("patch"));
-        }
-        Ok(answer.is_success)
+#[derive(Default)]
+struct Renewal {
+    /// The number of tries. It makes each write a change.
+    count: u64,
+    /// When the last one that has worked began. `None` while this run does not have the Lease.
+    began: Option<Duration>,
+}
+
+fn busy(holder: &str) -> Error {
+    Error::Stopped(format!("{holder} is applying this platform; try again when that has ended"))
+}
+
+impl<'a> Lease<'a> {
+    /// Makes no call.
+    pub fn new(kubectl: &'a dyn Kubectl, host: &'a dyn Host, namespace: &str, platform: &str) -> Lease<'a> {
+        let name = ObjectRef::new("coordination.k8s.io", "Lease", &name(platform));
+        let (namespace, platform) = (namespace.to_owned(), platform.to_owned());
+        Lease { kubectl, host, namespace, platform, name, holder: host.holder(), renewal: Mutex::default() }
+    }
+
+    fn renewal(&self) -> MutexGuard<'_, Renewal> {
+        self.renewal.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn spec(&self) -> Value {
-        json!({ "holderIdentity": self.holder, "leaseDurationSeconds": SECONDS })
+        json!({ "holderIdentity": self.holder, "leaseDurationSeconds": DURATION.as_secs() })
+    }
+
+    fn read(&self) -> Result<Option<Value>> {
+        Ok(self.kubectl.get(&self.namespace, std::slice::from_ref(&self.name))?.pop())
+    }
+
+    /// Takes the Lease if it is free, or if its holder has been killed.
+    pub fn take(&self, console: &Console) -> Result<()> {
+        let Some(found) = self.read()? else { return self.create() };
+        let version = &found["metadata"]["resourceVersion"];
+        let seconds = DURATION.as_secs();
+        console.say(format!(
+            "{} has the lock; if it has been killed, the lock expires within {seconds} s",
+            holder(&found)
+        ));
+        let begin = self.host.now();
+        while self.host.now() - begin < DURATION {
+            self.host.sleep(POLL);
+            if self.host.is_interrupted() {
+                return Err(busy(holder(&found)));
+            }
+            match self.read()? {
+                None => return self.create(),
+                Some(now) if now["metadata"]["resourceVersion"] != *version => return Err(busy(holder(&now))),
+                Some(_) => {}
+            }
+        }
+        if self.write_if("/metadata/resourceVersion", version)? { Ok(()) } else { Err(busy("another run")) }
+    }
+
+    fn create(&self) -> Result<()> {
+        let metadata = json!({ "name": self.name.name, "labels": { LABEL: self.platform } });
+        let lease = json!({ "apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata, "spec": self.spec() });
+        // Ctrl-C may end kubectl after it has created the Lease. `release` finds out.
+        self.renewal().began = Some(self.host.now());
+        self.kubectl.create(&self.namespace, &[&lease], false).map_err(|error| match error.kind {
+            ErrorKind::Conflict => busy("another run"),
+            _ => error.into(),
+        })
+    }
+
+    /// Writes the holder and a new count, if the field at `path` has the value `expected`.
+    fn write_if(&self, path: &str, expected: &Value) -> Result<bool> {
+        let mut renewal = self.renewal();
+        renewal.count += 1;
+        let begin = self.host.now();
+        let patch = Patch::Json(json!([
+            { "op": "test", "path": path, "value": expected },
+            { "op": "add", "path": "/spec", "value": self.spec() },
+            { "op": "add", "path": "/metadata/annotations", "value": { "cpgen.dev/heartbeat": renewal.count.to_string() } },
+        ]));
+        renewal.began = match self.kubectl.patch(&self.namespace, &self.name, &patch) {
+            Ok(()) => Some(begin),
+            Err(error) if [ErrorKind::Invalid, ErrorKind::Conflict, ErrorKind::NotFound].contains(&error.kind) => None,
+            Err(error) => return Err(error.into()),
+        };
+        Ok(renewal.began.is_some())
     }
 
     fn renew(&self) -> Result<()> {
-        match self.patch("/spec/holderIdentity", &json!(self.holder))? {
+        match self.write_if("/spec/holderIdentity", &json!(self.holder))? {
             true => Ok(()),
             false => Err(Error::Stopped("another run of `cpgen apply` has taken over this platform".to_owned())),
         }
     }
 
-    /// Takes the Lease if it is free, or if its holder has been killed.
-    fn acquire(&self, platform: &str, console: &Console) -> Result<()> {
-        let busy =
-            |holder: &str| Error::Stopped(format!("{holder} is applying this platform; try again when that has ended"));
-        let Some(found) = self.kubectl.get(&[&self.name])?.pop() else {
-            let metadata = json!({ "name": name(platform), "labels": { LABEL: platform } });
-            let lease = json!({ "apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata, "spec": self.spec() });
-            let answer = self.kubectl.ask(&["create", "-f", "-"], &lease.to_string())?;
-            return match answer.errors.contains("(AlreadyExists)") {
-                true => Err(busy("another run")),
-                false if answer.is_success => Ok(()),
-                false => Err(answer.failure("create")),
-            };
-        };
-        let (holder, version) = (text(&found, "/spec/holderIdentity"), &found["metadata"]["resourceVersion"]);
-        console.say(format!("{holder} has the lock; if it has been killed, the lock expires within {SECONDS} s"));
-        let begin = Instant::now();
-        while begin.elapsed().as_secs() < SECONDS {
-            std::thread::sleep(HEARTBEAT / 2);
-            match self.kubectl.get(&[&self.name])?.pop() {
-                None => return self.acquire(platform, console),
-                Some(now) if now["metadata"]["resourceVersion"] != *version => {
-                    return Err(busy(text(&now, "/spec/holderIdentity")));
-                }
-                Some(_) => {}
-            }
-        }
-        if self.patch("/metadata/resourceVersion", version)? { Ok(()) } else { Err(busy("another run")) }
-    }
-}
-
-impl Lease {
-    pub fn take(kubectl: &Kubectl, platform: &str, console: &Console) -> Result<Lease> {
-        let user = ["USER", "USERNAME"]
-            .iter()
-            .find_map(|name| std::env::var(name).ok())
-            .unwrap_or_else(|| "somebody".to_owned());
-        let holder = format!("{user} (run {:08x})", getrandom::u32().unwrap_or_else(|_| std::process::id()));
-        let name = format!("lease.coordination.k8s.io/{}", name(platform));
-        let claim =
-            Arc::new(Claim { kubectl: kubectl.clone(), name, holder, renewed: Mutex::new((0, Instant::now())) });
-        claim.acquire(platform, console)?;
-        let ((sender, ended), own) = (channel(), claim.clone());
-        let thread = std::thread::spawn(move || {
-            while ended.recv_timeout(HEARTBEAT) == Err(RecvTimeoutError::Timeout) {
-                // `check` meets the same error before the next change.
-                let _ = own.renew();
-            }
-        });
-        Ok(Lease { claim, heartbeat: Some((sender, thread)) })
-    }
-
     /// Fails unless the Lease is certain to last for some more seconds.
     pub fn check(&self) -> Result<()> {
-        let age = self.claim.renewed.lock().unwrap_or_else(PoisonError::into_inner).1.elapsed();
-        if age.as_secs() < SECONDS / 2 { Ok(()) } else { self.claim.renew() }
+        let began = self.renewal().began;
+        if began.is_some_and(|began| self.host.now() - began < TRUSTED) { Ok(()) } else { self.renew() }
     }
-}
 
-impl Drop for Lease {
-    fn drop(&mut self) {
-        if let Some((sender, thread)) = self.heartbeat.take() {
-            drop(sender);
-            let _ = thread.join();
+    /// Renews the Lease, while this run has it, until the sender of `end` is dropped.
+    pub fn beat(&self, end: &Receiver<()>) {
+        while end.recv_timeout(HEARTBEAT) == Err(RecvTimeoutError::Timeout) {
+            if self.renewal().began.is_some() {
+                // `check` meets the same error before the next change.
+                let _ = self.renew();
+            }
         }
-        // If this fails, the Lease expires.
-        if self.claim.renew().is_ok() {
-            let _ = self.claim.kubectl.ask(&["delete", &self.claim.name, "--wait=false"], "");
+    }
+
+    /// Deletes the Lease if this run has it. If that fails, the Lease expires.
+    pub fn release(&self) {
+        let is_held = self.renewal().began.is_some();
+        if is_held && self.renew().is_ok() {
+            let _ = self.kubectl.delete(&self.namespace, std::slice::from_ref(&self.name), Cascade::Background);
         }
     }
 }

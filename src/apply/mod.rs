@@ -1,20 +1,33 @@
-//! Carries out plans. This is the only module that reaches a cluster, and it does so through the user's kubectl.
+//! Carries out plans: observe, decide, execute.
+//!
+//! | part | modules | reaches the cluster |
+//! |---|---|---|
+//! | observe | [`session`] reads an `Observation`; [`inventory`] and [`fields`] say what in it is cpgen's | only `session` |
+//! | decide | [`start`] finds the values that run, [`route`] the legs of a plan that remain, [`preflight`] the objections to a leg, and [`steps`] its steps | no |
+//! | execute | [`execute`] runs steps, and [`wait`] waits for their results | yes |
+//!
+//! [`run`] is the loop over these, and has the invariants. The cluster is a [`crate::cluster::Kubectl`] and the machine a
+//! [`Host`], so that the tests run whole histories in memory.
 
-mod actions;
-mod cluster;
 mod console;
-mod course;
-mod kubectl;
+mod execute;
+mod fields;
+mod host;
+mod inventory;
 mod lease;
+mod preflight;
 mod record;
 mod requirements;
-mod restore;
-mod status;
-mod values;
+pub(crate) mod risks;
+mod route;
+mod run;
+mod session;
+mod start;
+mod steps;
 mod wait;
+mod wish;
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::time::Duration;
 
 use kube_verdict::source::Findings;
@@ -22,18 +35,15 @@ use kube_verdict::source::Findings;
 use crate::manifest::Object;
 use crate::plan::Saved;
 use crate::plan::format::Plan;
-use cluster::Cluster;
-use console::Console;
-use lease::Lease;
-use record::Record;
 
-pub(crate) use course::{plan, rendered};
-pub(crate) use values::values;
+pub use host::Host;
+pub(crate) use host::System;
+pub(crate) use wish::{Wish, apply};
 
 /// The flags of `cpgen apply`.
 pub(crate) struct Options {
-    pub context: Option<String>,
-    pub kubeconfig: Option<PathBuf>,
+    /// The command line that runs the same plan again, without flags that set values.
+    pub command: String,
     /// The namespace of objects that name none.
     pub namespace: Option<String>,
     pub is_confirmed: bool,
@@ -42,8 +52,9 @@ pub(crate) struct Options {
     pub is_dry_run: bool,
     pub is_rollback: bool,
     pub is_server_side: bool,
+    pub field_manager: Option<String>,
     /// How long it waits without any progress.
-    pub patience: Duration,
+    pub idle_timeout: Duration,
     pub colour: bool,
 }
 
@@ -51,12 +62,14 @@ pub(crate) struct Options {
 pub(crate) enum Error {
     /// Something is unsafe, unconfirmed or stuck.
     Stopped(String),
+    /// The user has pressed Ctrl-C. The text says what goes on in the cluster.
+    Interrupted(String),
     /// The command line does not fit.
     Usage(String),
     /// The values are wrong, or have no safe plan.
     Findings(Findings),
     /// kubectl is missing, or has failed.
-    Kubectl(String),
+    Kubectl(crate::cluster::Error),
 }
 
 impl From<Findings> for Error {
@@ -65,57 +78,45 @@ impl From<Findings> for Error {
     }
 }
 
+impl From<crate::cluster::Error> for Error {
+    fn from(error: crate::cluster::Error) -> Error {
+        Error::Kubectl(error)
+    }
+}
+
 type Result<T> = std::result::Result<T, Error>;
 
+/// The objects of each folder of a plan.
+type Folders = BTreeMap<String, Vec<Object>>;
+
 /// A plan with its manifests.
-pub(crate) struct Course {
+pub(crate) struct LoadedPlan {
     pub plan: Plan,
-    /// The objects of each folder.
-    pub folders: BTreeMap<String, Vec<Object>>,
+    pub folders: Folders,
     /// The values of the folders for which they are known.
     pub values: BTreeMap<String, Saved>,
 }
 
-impl Course {
+impl LoadedPlan {
     fn objects(&self, folder: &str) -> &[Object] {
         self.folders.get(folder).map_or(&[], Vec::as_slice)
     }
+
+    /// Returns the objects after the last stage.
+    fn end(&self) -> &[Object] {
+        self.plan.stages.last().map_or(&[], |stage| self.objects(&stage.edge.folder))
+    }
 }
 
-/// One run against one platform.
-struct Run<'a> {
-    options: &'a Options,
-    console: Console,
-    cluster: Cluster,
-    /// `None` in a dry run.
-    lease: Option<Lease>,
-    record: Record,
+/// Returns the first few names, and the number of the others.
+fn shortened<T: ToString>(names: &[T]) -> String {
+    const MOST: usize = 3;
+    match names.len().checked_sub(MOST) {
+        Some(more @ 1..) => format!("{} and {more} more", listed(&names[..MOST])),
+        _ => listed(names),
+    }
 }
 
-impl<'a> Run<'a> {
-    /// Connects, checks what `objects` need, and takes the lock.
-    fn begin(options: &'a Options, platform: &str, objects: &[Object]) -> Result<Run<'a>> {
-        let mut console = Console::new(options)?;
-        let mut cluster = Cluster::connect(options, platform, objects)?;
-        console.say(cluster.describe());
-        if !options.is_rollback {
-            requirements::check(&cluster.kubectl, objects, &mut console)?;
-        }
-        let lease = if options.is_dry_run { None } else { Some(Lease::take(&cluster.kubectl, platform, &console)?) };
-        let record = Record::read(&cluster.kubectl, platform)?;
-        cluster.trusts_labels = record.is_none();
-        let record = record.unwrap_or_default();
-        cluster.rendered.extend(record.objects.iter().cloned());
-        Ok(Run { options, console, cluster, lease, record })
-    }
-
-    /// Fails if another run may have taken over.
-    fn hold(&self) -> Result<()> {
-        self.lease.as_ref().map_or(Ok(()), Lease::check)
-    }
-
-    fn save(&self) -> Result<()> {
-        self.hold()?;
-        self.record.write(&self.cluster.kubectl, &self.cluster.platform)
-    }
+fn listed<T: ToString>(names: &[T]) -> String {
+    names.iter().map(T::to_string).collect::<Vec<_>>().join(", ")
 }

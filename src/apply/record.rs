@@ -1,4 +1,6 @@
 //! What `cpgen apply` remembers in the cluster: the ConfigMap `NAME-apply`.
+//!
+//! All versions of cpgen read format 1. Each ignores the fields that it does not know, so a new field needs a default.
 
 use std::collections::BTreeSet;
 
@@ -7,103 +9,156 @@ use base64::engine::general_purpose::STANDARD;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
 
-use super::kubectl::Kubectl;
 use super::{Error, Result};
+use crate::cluster::ObjectRef;
 use crate::manifest::json::text;
+use crate::observe::record::{LABEL, name};
 use crate::plan::Saved;
 
 const FORMAT: &str = "1";
-/// The label of the record and the Lease. With the platform's own label, they would count as objects that are no longer rendered.
-pub const LABEL: &str = "cpgen.dev/apply";
 /// A ConfigMap holds 1 MiB.
 const MOST_BYTES: usize = 1_000_000;
 const MOST_UNPACKED: usize = 1 << 30;
-
-pub fn name(platform: &str) -> String {
-    format!("{platform}-apply")
-}
 
 #[derive(Clone, Default, Deserialize, Serialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Record {
     /// The objects that may be pruned.
-    pub objects: BTreeSet<String>,
+    pub objects: BTreeSet<ObjectRef>,
     /// The values that all pods have last run with. `None` if they are not known.
     pub values: Option<Saved>,
     /// The last plan.
     pub progress: Option<Progress>,
+    /// The [`digest`]s that the carried values can have, unless another program has applied other values since.
+    pub carried: BTreeSet<String>,
+    /// True if an abandoned plan may have left moves, throttles or cordons.
+    pub has_leftover_moves: bool,
 }
 
-#[derive(Clone, Deserialize, Serialize)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, Default, Deserialize, Serialize)]
+#[serde(default, rename_all = "camelCase")]
 pub struct Progress {
     /// The id of the plan.
     pub plan: String,
-    /// The values at its start, from which it can be made again.
+    /// The values at its start and at its end, from which it can be made again.
     pub origin: Option<Saved>,
-    /// True if it began by cleaning up after another plan.
+    pub target: Option<Saved>,
+    /// The risks that it was made with. Its Jobs can depend on them.
+    pub accepted: Vec<String>,
+    /// True if an older cpgen began it with a stage that cancels moves. Older versions need the field.
     pub cleans_up: bool,
     /// The stage that it has reached.
     pub folder: String,
     pub state: State,
     /// True if it may have left moves, throttles or cordons.
     pub has_moved: bool,
+    /// True if that stage has a rollback.
+    pub can_roll_back: bool,
+    /// The command that continues it. Older versions leave it empty.
+    pub command: String,
 }
 
-#[derive(Clone, Copy, PartialEq, Deserialize, Serialize)]
+#[derive(Clone, Copy, Default, PartialEq, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum State {
+    /// The stage has passed its checks, and may have changed the cluster.
     Running,
     Complete,
     /// The stage is being rolled back, and this many edges of the way are complete.
     RollingBack(usize),
     /// The plan is at its end, or back at its start.
+    #[default]
     Ended,
 }
 
+/// Returns a checksum of the ConfigMap with the carried values, or of its absence.
+pub fn digest(carried: Option<&Value>) -> String {
+    format!("{:.16x}", Sha256::digest(carried.map_or("", |map| text(map, "/data/values.yaml"))))
+}
+
 impl Record {
-    pub fn read(kubectl: &Kubectl, platform: &str) -> Result<Option<Record>> {
+    pub fn reference(platform: &str) -> ObjectRef {
+        ObjectRef::new("", "ConfigMap", &name(platform))
+    }
+
+    pub fn of(config_map: &Value, platform: &str) -> Result<Record> {
         let name = name(platform);
-        let Some(found) = kubectl.get(&[&format!("configmap/{name}")])?.pop() else { return Ok(None) };
-        if found["metadata"]["labels"][LABEL] != platform {
+        if config_map["metadata"]["labels"][LABEL] != platform {
             return Err(Error::Stopped(format!(
                 "ConfigMap {name} is not from cpgen, which needs this name for its record"
             )));
         }
-        if text(&found, "/data/format") != FORMAT {
+        if text(config_map, "/data/format") != FORMAT {
             return Err(Error::Stopped(format!("a newer cpgen has written ConfigMap {name}; use that version")));
         }
-        let packed = STANDARD.decode(text(&found, "/binaryData/record")).ok();
+        let packed = STANDARD.decode(text(config_map, "/binaryData/record")).ok();
         let json = packed.and_then(|packed| decompress_to_vec_with_limit(&packed, MOST_UNPACKED).ok());
-        let record = json.and_then(|json| serde_json::from_slice(&json).ok());
-        record.map(Some).ok_or_else(|| {
-            Error::Stopped(format!("ConfigMap {name} is broken; delete it, and apply the values that run"))
-        })
+        json.and_then(|json| serde_json::from_slice(&json).ok())
+            .ok_or_else(|| Error::Stopped(format!("ConfigMap {name} is broken; delete it, and run the same command")))
     }
 
-    pub fn write(&self, kubectl: &Kubectl, platform: &str) -> Result<()> {
-        let pack = |record: &Record| compress_to_vec(json!(record).to_string().as_bytes(), 6);
+    pub fn config_map(&self, platform: &str) -> Value {
+        let pack = |record: &Record| compress_to_vec(&serde_json::to_vec(record).unwrap_or_default(), 3);
         let mut packed = pack(self);
-        if packed.len() > MOST_BYTES {
-            // The next run then asks for a folder of `cpgen plan change`, if it needs stages.
-            let progress = self.progress.clone().map(|progress| Progress { origin: None, ..progress });
-            packed = pack(&Record { objects: self.objects.clone(), values: None, progress });
+        // Without its values, the next run plans from those that the manifests carry.
+        for keeps_origin in [true, false] {
+            if packed.len() > MOST_BYTES {
+                let smaller = |progress: Progress| Progress {
+                    origin: progress.origin.filter(|_| keeps_origin),
+                    target: None,
+                    ..progress
+                };
+                let (values, progress) = (self.values.clone().filter(|_| keeps_origin), self.progress.clone());
+                packed = pack(&Record { values, progress: progress.map(smaller), ..self.clone() });
+            }
         }
         let stage = self.unfinished().map_or("", |progress| &progress.folder);
-        let map = json!({
+        let resume = self.unfinished().map(Progress::resume).unwrap_or_default();
+        json!({
             "apiVersion": "v1",
             "kind": "ConfigMap",
             "metadata": { "name": name(platform), "labels": { LABEL: platform } },
-            "data": { "format": FORMAT, "stage": stage },
+            "data": { "format": FORMAT, "stage": stage, "resume": resume },
             "binaryData": { "record": STANDARD.encode(packed) },
-        });
-        kubectl.feed(&["apply", "--server-side", "--force-conflicts", "--field-manager=cpgen"], [&map]).map(drop)
+        })
     }
 
     /// Returns the progress of a plan that has been begun and has not ended.
     pub fn unfinished(&self) -> Option<&Progress> {
         self.progress.as_ref().filter(|progress| progress.state != State::Ended)
+    }
+
+    /// False if another program has applied other values since this record was written.
+    pub fn is_current(&self, carried: Option<&Value>) -> bool {
+        self.carried.is_empty() || self.carried.contains(&digest(carried))
+    }
+
+    /// Forgets the last plan. Its moves remain to be cancelled.
+    pub fn abandon(&mut self) {
+        self.has_leftover_moves |= self.unfinished().is_some_and(|progress| progress.has_moved);
+        self.progress = None;
+    }
+}
+
+impl Progress {
+    /// Returns the command that goes on in the direction that the plan has taken.
+    fn resume(&self) -> String {
+        let is_back = matches!(self.state, State::RollingBack(_)) && !self.command.is_empty();
+        format!("{}{}", self.command, if is_back { " --rollback" } else { "" })
+    }
+
+    /// Says how far the plan has come, and names only commands that lead on from there.
+    pub fn describe(&self) -> String {
+        let Progress { folder, command, .. } = self;
+        let ways = match self.state {
+            _ if command.is_empty() => "the command that began it finishes it".to_owned(),
+            State::RollingBack(_) => format!("`{}` finishes its rollback", self.resume()),
+            _ if self.can_roll_back => format!("`{command}` finishes it, and `{command} --rollback` undoes that stage"),
+            _ => format!("`{command}` finishes it"),
+        };
+        format!("another plan has got as far as {folder}; {ways}")
     }
 }

@@ -3,60 +3,49 @@
 use std::collections::BTreeMap;
 
 use super::console::Console;
-use super::kubectl::Kubectl;
+use super::risks::{MISSING_REQUIREMENT, Objection, UNCHECKED_REQUIREMENT};
 use super::{Error, Result};
+use crate::cluster::{ErrorKind, Kubectl, Outline};
 use crate::manifest::Object;
 use crate::overview::{DEFAULT, Requirement, referenced};
 
-const MISSING: &str = "missing-requirement";
-
-/// Prints the name of each object with its keys, and `*` for a default class. The content of Secrets stays in kubectl.
-const NAMES: &str = r#"-o=go-template={{define "one"}}{{.metadata.name}}{{range $key, $_ := .data}} {{$key}}{{end}}{{range $key, $_ := .binaryData}} {{$key}}{{end}}{{range $key, $value := .metadata.annotations}}{{if eq $key "storageclass.kubernetes.io/is-default-class" "ingressclass.kubernetes.io/is-default-class"}}{{if eq $value "true"}} *{{end}}{{end}}{{end}}{{"\n"}}{{end}}{{if .metadata.name}}{{template "one" .}}{{else}}{{range .items}}{{template "one" .}}{{end}}{{end}}"#;
-
-pub fn check(kubectl: &Kubectl, objects: &[Object], console: &mut Console) -> Result<()> {
+pub fn check(kubectl: &dyn Kubectl, namespace: &str, objects: &[Object], console: &mut Console) -> Result<()> {
     let mut by_kind: BTreeMap<&str, Vec<Requirement>> = BTreeMap::new();
     // Kubernetes chooses the PersistentVolumes.
-    for requirement in referenced(objects).filter(|one| one.kind != "PersistentVolume") {
+    for requirement in referenced(objects).filter(|requirement| requirement.kind != "PersistentVolume") {
         by_kind.entry(requirement.kind).or_default().push(requirement);
     }
     for (kind, wanted) in by_kind {
         let is_class = kind.ends_with("Class");
-        let names = wanted.iter().filter(|_| !is_class).map(|one| one.name.as_str());
-        let arguments: Vec<&str> =
-            ["get", kind].into_iter().chain(names).chain(["--ignore-not-found", NAMES]).collect();
-        let answer = kubectl.ask(&arguments, "")?;
-        match () {
-            () if answer.is_success => {}
-            () if !answer.is_forbidden() => return Err(answer.failure("get")),
+        let names: Vec<&str> = wanted.iter().filter(|_| !is_class).map(|wanted| wanted.name.as_str()).collect();
+        match kubectl.outlines(namespace, kind, &names) {
+            Ok(found) if kind == "Namespace" && found.is_empty() => {
+                return Err(Error::Stopped(format!(
+                    "there is no namespace {namespace}: `kubectl create namespace {namespace}`"
+                )));
+            }
+            Ok(found) => console.object(wanted.iter().flat_map(|wanted| missing(wanted, &found))),
+            Err(error) if error.kind != ErrorKind::Forbidden => return Err(error.into()),
             // cpgen needs no cluster-wide right.
-            () if kind == "Namespace" => continue,
-            () if is_class => {
-                console.say(format!("note: you may not list {kind}es, so they are not checked"));
-                continue;
-            }
-            () => {
-                console.warn("unchecked-requirement", format!("you may not read the {kind}s that pods need"));
-                continue;
-            }
-        }
-        let found: Vec<Vec<&str>> = answer.out.lines().map(|line| line.split(' ').collect()).collect();
-        for Requirement { name, keys, used_by, .. } in &wanted {
-            let Some(words) =
-                found.iter().find(|words| if name == DEFAULT { words.contains(&"*") } else { words[0] == name })
-            else {
-                if kind == "Namespace" {
-                    return Err(Error::Stopped(format!(
-                        "there is no namespace {name}: `kubectl create namespace {name}`"
-                    )));
-                }
-                console
-                    .warn(MISSING, format!("there is no {kind} {name}, for {used_by}; see `cpgen show requirements`"));
-                continue;
-            };
-            for key in keys.keys().filter(|key| !words[1..].contains(&key.as_str())) {
-                console.warn(MISSING, format!("{kind} {name} has no key {key}, for {used_by}"));
-            }
+            Err(_) if kind == "Namespace" => {}
+            Err(_) if is_class => console.say(format!("note: you may not list {kind}es, so they are not checked")),
+            Err(_) => console.object([Objection::new(
+                UNCHECKED_REQUIREMENT,
+                format!("you may not read the {kind}s that pods need"),
+            )]),
         }
     }
     Ok(())
+}
+
+fn missing(wanted: &Requirement, found: &[Outline]) -> Vec<Objection> {
+    let Requirement { kind, name, keys, used_by } = wanted;
+    let Some(outline) =
+        found.iter().find(|outline| if name == DEFAULT { outline.is_default } else { outline.name == *name })
+    else {
+        let text = format!("there is no {kind} {name}, for {used_by}; see `cpgen show requirements`");
+        return vec![Objection::new(MISSING_REQUIREMENT, text)];
+    };
+    let lacks = |key| Objection::new(MISSING_REQUIREMENT, format!("{kind} {name} has no key {key}, for {used_by}"));
+    keys.keys().filter(|key| !outline.keys.contains(*key)).map(lacks).collect()
 }

@@ -2,11 +2,21 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
+use clap::builder::NonEmptyStringValueParser;
 
 use super::Input;
 
+const EXAMPLES: &str = "\
+Examples:
+  cpgen apply -f orders.yaml --dry-run                Show what would change
+  cpgen apply -f orders.yaml                          Apply, in stages where needed
+  cpgen apply -f orders.yaml --yes --accept metadata  Ask nothing, and pass a point of no return
+  cpgen apply -f orders.yaml --rollback               Undo the change that has led to these values
+  cpgen apply upgrade                                 Run the stages in a folder of `cpgen plan`";
+
 #[cfg_attr(doc, doc = "`cpgen apply`.")]
 #[derive(Args, Debug)]
+#[command(after_long_help = EXAMPLES)]
 pub struct Apply {
     /// A folder of `cpgen plan`, one stage in it, or a folder of `cpgen render`. Without it, the values are applied.
     #[arg(value_name = "DIR", conflicts_with_all = ["files", "name", "set", "set_string", "set_json", "set_file", "templates"])]
@@ -44,6 +54,12 @@ pub struct Apply {
     /// Give up after this long without progress: `90s`, `30m`, `2h`.
     #[arg(long, value_name = "DURATION", default_value = "30m", value_parser = duration)]
     pub timeout: Duration,
+    /// Apply as this field manager, such as `kustomize-controller`. The default is kubectl's own name.
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    pub field_manager: Option<String>,
+    /// Print each call of kubectl.
+    #[arg(short, long)]
+    pub verbose: bool,
 }
 
 pub(super) fn duration(text: &str) -> Result<Duration, String> {

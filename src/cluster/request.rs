@@ -60,6 +60,13 @@ pub struct ApplyMode {
     pub is_dry_run: bool,
 }
 
+impl ApplyMode {
+    /// Returns the name in `managedFields` after a server-side apply.
+    pub fn manager(&self) -> &str {
+        self.field_manager.as_deref().unwrap_or("kubectl")
+    }
+}
+
 /// A change of one object.
 #[derive(Clone, Debug)]
 pub enum Patch {

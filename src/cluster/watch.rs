@@ -11,8 +11,10 @@ use super::request::plural;
 
 /// The API server ends a watch after this time, so that none outlives a killed cpgen for long.
 const LIFETIME_SECONDS: u32 = 600;
-/// The pause after a watch that has failed, which makes it a poll.
-const RETRY: Duration = Duration::from_secs(10);
+/// While a watch has failed, a change is reported this often.
+const POLL: Duration = Duration::from_secs(10);
+/// The least time between two starts. A watch may be forbidden.
+const RETRY: Duration = Duration::from_secs(120);
 
 /// One `kubectl get --raw` for each kind of a query.
 pub(super) struct Watch {
@@ -23,6 +25,7 @@ pub(super) struct Watch {
     /// Keeps the channel open when all children have ended.
     _sender: SyncSender<()>,
     started: Instant,
+    reported: Instant,
 }
 
 impl Watch {
@@ -41,18 +44,33 @@ impl Watch {
             Some(child)
         };
         let children = query.kinds.iter().filter_map(spawn).collect();
-        Watch { query: query.clone(), children, changes, _sender: sender, started: Instant::now() }
+        Watch {
+            query: query.clone(),
+            children,
+            changes,
+            _sender: sender,
+            started: Instant::now(),
+            reported: Instant::now(),
+        }
     }
 
-    pub fn has_changed(&self, longest: Duration) -> bool {
-        self.changes.recv_timeout(longest).is_ok()
+    pub fn has_changed(&mut self, longest: Duration) -> bool {
+        let is_due = !self.is_whole() && self.reported.elapsed() >= POLL;
+        let has_changed = is_due || self.changes.recv_timeout(longest).is_ok();
+        if has_changed {
+            self.reported = Instant::now();
+        }
+        has_changed
     }
 
-    /// True if changes may have been missed, and it is time for another watch.
+    /// True if it is time for another watch. That starts with one event for each object, so nothing is missed.
     pub fn has_ended(&mut self) -> bool {
+        !self.is_whole() && self.started.elapsed() >= RETRY
+    }
+
+    fn is_whole(&mut self) -> bool {
         let is_running = |child: &mut Child| matches!(child.try_wait(), Ok(None));
-        let is_whole = self.children.len() == self.query.kinds.len() && self.children.iter_mut().all(is_running);
-        !is_whole && self.started.elapsed() >= RETRY
+        self.children.len() == self.query.kinds.len() && self.children.iter_mut().all(is_running)
     }
 }
 

@@ -1,66 +1,134 @@
 //! `cpgen apply`.
 
 use std::collections::BTreeMap;
+use std::io::{self, IsTerminal};
 use std::path::Path;
 
-use kube_verdict::source::{Findings, visible};
+use clap::Parser;
+use kube_verdict::source::{Findings, shell_word, visible};
+use kube_verdict::verdict::Exceptions;
 use kube_verdict::yaml;
 
 use super::render::{judged, templates};
 use super::{Failure, Output, exceptions, files, input};
-use crate::apply::{self, Course, Error, Options};
-use crate::cli::Apply;
+use crate::apply::{self, Error, Host, LoadedPlan, Options, System, Wish};
+use crate::cli::{Apply, Cli, Command};
+use crate::cluster::{Kubectl, Process, Target};
 use crate::emit::directory::listing;
 use crate::manifest::{Object, rank};
 use crate::plan::{Request, folder};
+use crate::render::Templates;
+
+/// The exit code of a shell after Ctrl-C.
+const INTERRUPTED: u8 = 130;
+
+/// A command line of `cpgen apply` whose files have been read. It is public only for the tests, which run it many times against a
+/// cluster in memory.
+pub struct Prepared {
+    wish: Wish,
+    options: Options,
+    templates: Templates,
+    exceptions: Exceptions,
+}
 
 /// Runs `cpgen apply`. The exit code is 1 if it has stopped before the end.
 pub fn run(args: &Apply, output: &mut Output) -> Result<(), Failure> {
-    let options = Options {
-        context: args.context.clone(),
-        kubeconfig: args.kubeconfig.clone(),
-        namespace: args.input.namespace.clone(),
-        is_confirmed: args.yes,
-        accepted: args.accept.clone(),
-        is_dry_run: args.dry_run,
-        is_rollback: args.rollback,
-        is_server_side: args.server_side,
-        patience: args.timeout,
-        colour: output.colour,
-    };
-    let result = match &args.folder {
-        Some(path) => of_folder(path, &options)?,
-        None => of_values(args, &options, output)?,
-    };
-    match result {
-        Ok(()) => Ok(()),
-        Err(Error::Stopped(reason)) => {
-            output.messages.push_str(&format!("error: {}\n", visible(reason)));
-            output.verdict = 1;
-            Ok(())
-        }
-        Err(Error::Usage(message)) => Err(Failure::Usage(message)),
-        Err(Error::Findings(findings)) => Err(findings.into()),
-        Err(Error::Kubectl(said)) => {
-            Err(Failure::Io(anyhow::anyhow!("{said} (when that is solved, the same command continues)")))
+    let prepared = Prepared::new(args, output)?;
+    // The user has to see warnings before the question.
+    eprint!("{}", std::mem::take(&mut output.messages));
+    let host = System::new();
+    if !args.yes && !args.dry_run && !(host.has_screen() && io::stdin().is_terminal()) {
+        return Err(Failure::Usage("there is no terminal to ask on; pass --yes, or --dry-run".to_owned()));
+    }
+    let target =
+        Target { context: args.context.clone(), kubeconfig: args.kubeconfig.clone(), is_verbose: args.verbose };
+    let kubectl = Process::pinned(target).map_err(|error| of_kubectl(&error))?;
+    output.verdict = prepared.run(&kubectl, &host)?;
+    Ok(())
+}
+
+fn of_kubectl(error: &crate::cluster::Error) -> Failure {
+    Failure::Io(anyhow::anyhow!("{error} (when that is solved, the same command continues)"))
+}
+
+impl Prepared {
+    /// Reads a command line that begins with `cpgen apply`. Warnings are dropped.
+    pub fn parse(words: &[&str]) -> Result<Prepared, Failure> {
+        let Command::Apply(args) =
+            Cli::try_parse_from(words).map_err(|error| Failure::Usage(error.to_string()))?.command
+        else {
+            return Err(Failure::Usage("this is not `cpgen apply`".to_owned()));
+        };
+        Prepared::new(&args, &mut Output { text: Vec::new(), messages: String::new(), colour: false, verdict: 0 })
+    }
+
+    fn new(args: &Apply, output: &mut Output) -> Result<Prepared, Failure> {
+        let exceptions = exceptions::read(&args.exceptions)?;
+        let (wish, templates, words) = match &args.folder {
+            Some(path) => {
+                let (wish, root) = of_folder(path)?;
+                (wish, Templates::default(), shell_word(root.display()))
+            }
+            None => {
+                let input = input::require(&args.input, output)?;
+                let templates = templates(&args.templates, &input)?;
+                let mut findings = Findings::default();
+                let side = input::side(&input, &mut findings)?;
+                let (_, checked) = judged(&side.tree, &input, &templates, &exceptions, &mut findings)?;
+                output.warn(findings);
+                (Wish::Values(side, checked.objects().to_vec()), templates, flags_of_values(args, &input))
+            }
+        };
+        let options = Options {
+            command: format!("cpgen apply {words}"),
+            namespace: args.input.namespace.clone(),
+            is_confirmed: args.yes,
+            accepted: args.accept.clone(),
+            is_dry_run: args.dry_run,
+            is_rollback: args.rollback,
+            is_server_side: args.server_side,
+            field_manager: args.field_manager.clone(),
+            idle_timeout: args.timeout,
+            colour: output.colour,
+        };
+        Ok(Prepared { wish, options, templates, exceptions })
+    }
+
+    /// Runs it, and returns the exit code.
+    pub fn run(&self, kubectl: &dyn Kubectl, host: &dyn Host) -> Result<u8, Failure> {
+        let Prepared { wish, options, templates, exceptions } = self;
+        let request = Request { templates, exceptions, accepted: &options.accepted, cleans_up: false };
+        let ended = |word: &str, reason: String, code: u8| {
+            host.print(&format!("{word}: {}\n", visible(reason)));
+            Ok(code)
+        };
+        match apply::apply(wish, options, &request, kubectl, host) {
+            Ok(()) => Ok(0),
+            Err(Error::Stopped(reason)) => ended("error", reason, 1),
+            Err(Error::Interrupted(aftermath)) => ended("interrupted", aftermath, INTERRUPTED),
+            Err(Error::Usage(message)) => Err(Failure::Usage(message)),
+            Err(Error::Findings(findings)) => Err(findings.into()),
+            Err(Error::Kubectl(error)) => Err(of_kubectl(&error)),
         }
     }
 }
 
-fn of_values(args: &Apply, options: &Options, output: &mut Output) -> Result<Result<(), Error>, Failure> {
-    let input = input::require(&args.input, output)?;
-    let (templates, exceptions) = (templates(&args.templates, &input)?, exceptions::read(&args.exceptions)?);
-    let mut findings = Findings::default();
-    let side = input::side(&input, &mut findings)?;
-    let (platform, checked) = judged(&side.tree, &input, &templates, &exceptions, &mut findings)?;
-    // The user has to see warnings before the question.
-    output.warn(findings);
-    eprint!("{}", std::mem::take(&mut output.messages));
-    let request = Request { templates: &templates, exceptions: &exceptions, accepted: &args.accept, cleans_up: false };
-    Ok(apply::values(options, &platform.name, &side, checked.objects().to_vec(), &request))
+/// Returns the flags that name the values. What `--set` and its like say is left out, because all who read the record see it.
+fn flags_of_values(args: &Apply, input: &crate::cli::Input) -> String {
+    let paths =
+        [("-f", &input.files[..]), ("--exceptions", &args.exceptions), ("--templates", args.templates.as_slice())];
+    let paths = paths
+        .into_iter()
+        .flat_map(|(flag, paths)| paths.iter().map(move |path| format!("{flag} {}", shell_word(path.display()))));
+    let texts = [("--name", &input.name), ("-n", &input.namespace), ("--kube-version", &input.kube_version)];
+    let texts = texts.into_iter().filter_map(|(flag, text)| Some(format!("{flag} {}", shell_word(text.as_ref()?))));
+    let has_sets =
+        [&input.set, &input.set_string, &input.set_json, &input.set_file].iter().any(|flags| !flags.is_empty());
+    paths.chain(texts).chain(has_sets.then(|| "--set ...".to_owned())).collect::<Vec<_>>().join(" ")
 }
 
-fn of_folder(path: &Path, options: &Options) -> Result<Result<(), Error>, Failure> {
+/// Returns what a folder asks for, and the folder of the whole plan.
+fn of_folder(path: &Path) -> Result<(Wish, &Path), Failure> {
     let whole = path.canonicalize().map_err(|error| Failure::io("read", path, error))?;
     if !whole.is_dir() {
         return Err(Failure::Usage(format!("{0} is no folder; for a values file, write `-f {0}`", path.display())));
@@ -73,9 +141,9 @@ fn of_folder(path: &Path, options: &Options) -> Result<Result<(), Error>, Failur
                 folder::PLAN
             )));
         }
-        return Ok(apply::rendered(options, objects(path)?));
+        return Ok((Wish::Manifests(objects(path)?), path));
     };
-    let (plan, end) = folder::read(root).map_err(|error| Failure::Usage(format!("{error:#}")))?;
+    let (plan, values) = folder::read(root).map_err(|error| Failure::Usage(format!("{error:#}")))?;
     let name = whole.file_name().unwrap_or_default().to_string_lossy();
     let only = match plan.position(&name) {
         _ if root == whole => None,
@@ -88,8 +156,11 @@ fn of_folder(path: &Path, options: &Options) -> Result<Result<(), Error>, Failur
             folders.insert(name.clone(), objects(&root.join(name))?);
         }
     }
-    let values = plan.stages.last().map(|stage| stage.edge.folder.clone()).into_iter().zip(end).collect();
-    Ok(apply::plan(options, &Course { plan, folders, values }, only))
+    let named = path
+        .parent()
+        .filter(|_| only.is_some())
+        .map_or(path, |parent| if parent == Path::new("") { Path::new(".") } else { parent });
+    Ok((Wish::Plan(LoadedPlan { plan, folders, values }, only), named))
 }
 
 /// Reads the manifests of a rendered folder, in the order in which they are applied.

@@ -42,6 +42,8 @@ use crate::terminal::{count, report};
 pub use failure::Failure;
 use redaction::without_secrets;
 pub use schema::{commented_defaults, json_schema};
+#[doc(hidden)]
+pub use {crate::apply::Host, apply::Prepared};
 
 /// Runs the command line of this process.
 pub fn main() -> ExitCode {

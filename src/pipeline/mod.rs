@@ -1,5 +1,6 @@
 //! The whole way from values to checked objects. Commands and tests take it, so that they find the same mistakes.
 
+pub(crate) mod carried;
 mod kafka;
 
 use std::mem::take;
@@ -7,6 +8,7 @@ use std::sync::Arc;
 
 use kube_verdict::source::{Findings, Source};
 use kube_verdict::verdict::Exceptions;
+use serde_json::Value;
 
 use crate::check::{Checked, check, check_beside};
 use crate::manifest::{Manifests, Patch, label, patch, place, sort, stamp};
@@ -56,8 +58,13 @@ pub(crate) fn build_planned<E: From<Findings>>(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<(Platform, Checked), E> {
+    let mut typed = Value::Null;
+    let load = |values: &mut Values, findings: &mut Findings| {
+        typed = carried::typed(values);
+        load(values, findings)
+    };
     let platform = platform(tree, planned, load, exceptions, findings)?;
-    let objects = objects(&platform, templates)?;
+    let objects = objects(&platform, Some((tree, &typed)), templates)?;
     let (checked, found, mistakes) = check_beside(objects, platform.kubernetes_minor, |all| kafka::mistakes(all, tree));
     findings.extend(found);
     let checked = checked.ok_or_else(|| take(findings))?;
@@ -83,21 +90,25 @@ pub(crate) fn platform<E: From<Findings>>(
     Ok(platform.ok_or_else(|| take(findings))?)
 }
 
-/// Returns the objects of a platform that Kubernetes would accept, without asking Kafka.
+/// Returns the objects of a platform that Kubernetes would accept, without asking Kafka, and without the carried values.
 pub(crate) fn manifests(
     platform: &Platform,
     templates: &Templates,
     findings: &mut Findings,
 ) -> Result<Checked, Findings> {
-    let (checked, found) = check(objects(platform, templates)?, platform.kubernetes_minor);
+    let (checked, found) = check(objects(platform, None, templates)?, platform.kubernetes_minor);
     findings.extend(found);
     checked.ok_or_else(|| take(findings))
 }
 
-/// Renders the templates, and applies patches, label, checksums and apply order.
-fn objects(platform: &Platform, templates: &Templates) -> Result<Manifests, Findings> {
+/// Renders the templates, and applies patches, label, checksums and apply order. The objects carry `values`, if there are any.
+fn objects(platform: &Platform, values: Option<(&Tree, &Value)>, templates: &Templates) -> Result<Manifests, Findings> {
     let rendered = render::render(platform, templates)?;
     let mut manifests = Manifests::parse(rendered)?;
+    if let Some((tree, typed)) = values {
+        let has_secrets = manifests.objects().iter().any(|object| object.kind() == "Secret");
+        manifests.push(carried::config_map(tree, typed, platform, has_secrets));
+    }
     if let Some(namespace) = &platform.namespace {
         place(&mut manifests, namespace, platform.kubernetes_minor);
     }

@@ -65,9 +65,9 @@ pub(super) fn derive(
             _ => false,
         }
     };
-    let mut awaited: Vec<String> = outcomes.iter().filter(is_awaited).map(|one| of_id(&one.id)).collect();
+    let mut awaited: Vec<_> = outcomes.iter().filter(is_awaited).map(|one| of_id(&one.id)).collect();
     // Nodes first, because the others wait for them.
-    awaited.sort_by_key(|name| ["statefulset", "deployment", "job"].iter().position(|kind| name.starts_with(kind)));
+    awaited.sort_by_key(|name| ["statefulset", "deployment", "job"].iter().position(|kind| name.kind == *kind));
     actions.push(Action::Wait { objects: awaited });
     actions.extend(jobs);
     Ok((actions, restarts))

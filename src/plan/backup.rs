@@ -3,12 +3,11 @@
 use kube_verdict::source::{Finding, Findings};
 
 use super::draft::{Draft, State, Style};
-use super::edge::name_of;
 use super::format::{Action, Restart};
 use super::page::in_namespace;
 use super::step::{Actions, Step};
 use super::{Request, Side, UNPLANNABLE, Written, only, stage_of};
-use crate::manifest::Object;
+use crate::manifest::{Object, ObjectRef};
 use crate::model::resolved::TIERED_STORAGE;
 use crate::model::task::Task;
 
@@ -61,7 +60,10 @@ pub(crate) fn backup(side: &Side, class: Option<&str>, request: &Request) -> Res
 fn run_once(objects: &[Object]) -> Vec<Action> {
     let jobs =
         objects.iter().filter(|object| object.kind() == "Job" && stage_of(object) == Some(Task::Backup(None).name()));
-    vec![Action::Apply { except: Vec::new() }, Action::Wait { objects: jobs.map(|job| name_of(&job.value)).collect() }]
+    vec![
+        Action::Apply { except: Vec::new() },
+        Action::Wait { objects: jobs.map(|job| ObjectRef::of(&job.value)).collect() },
+    ]
 }
 
 /// Refuses StatefulSets that delete their PVCs when the Job scales them to 0.
@@ -70,7 +72,7 @@ fn check_retention_policy(state: &State) -> Result<(), Findings> {
     let Some(set) = state.checked.objects().iter().find(deletes) else { return Ok(()) };
     let sentence = "it has `whenScaled: Delete`, and the backup scales it to 0, which would delete its PVCs";
     let fix = "apply `whenScaled: Retain` in its `persistentVolumeClaimRetentionPolicy` first";
-    Err(only(Finding::error(UNPLANNABLE, name_of(&set.value), sentence, fix)))
+    Err(only(Finding::error(UNPLANNABLE, ObjectRef::of(&set.value).to_string(), sentence, fix)))
 }
 
 /// Returns the key in the values that may turn on the tiered storage of Kafka or of the enterprise edition.

@@ -13,7 +13,7 @@ use super::pins::Pins;
 use super::step::{Actions, Back, Step, Way};
 use super::{Folder, Request, Side, UNPLANNABLE, Written, actions, edit, file_key, only};
 use crate::check::Checked;
-use crate::manifest::Object;
+use crate::manifest::{Object, is_carried_values, is_same_platform};
 use crate::model::component::operations;
 use crate::model::part::version::PlatformVersion;
 use crate::model::task::{Planned, Task};
@@ -171,7 +171,7 @@ impl<'a> Draft<'a> {
         let state = Rc::new(self.render(&step, side, None)?);
         let before = std::mem::replace(&mut self.now, state.clone());
         if self.style == Style::Change && step.task.is_none() {
-            if !step.is_kept && state.checked.objects() == before.checked.objects() {
+            if !step.is_kept && is_same_platform(state.checked.objects(), before.checked.objects()) {
                 return Ok(());
             }
             let has_own_job = state.stage_jobs().iter().any(|job| !before.stage_jobs().contains(job));
@@ -189,7 +189,7 @@ impl<'a> Draft<'a> {
     /// Lets the last stage be the target, without a Job of the plan.
     fn end_at_target(&mut self) {
         let (state, checked) = (self.target.clone(), self.target.checked.clone());
-        let has_arrived = self.now.checked.objects() == checked.objects();
+        let has_arrived = is_same_platform(self.now.checked.objects(), checked.objects());
         match self.stages.last_mut() {
             Some(last) if has_arrived && matches!(last.step.task, None | Some(Task::Health)) => {
                 (last.step.task, last.state, last.checked) = (None, state, checked);
@@ -238,7 +238,7 @@ impl<'a> Draft<'a> {
                 Actions::Listed(list) => {
                     let risk = |risk: &kube_verdict::diff::Risk| Risk {
                         rule: risk.rule.to_owned(),
-                        object: super::of_id(&risk.object),
+                        object: super::of_id(&risk.object).to_string(),
                         sentence: risk.sentence.clone(),
                         handled: handles(risk),
                     };
@@ -310,7 +310,9 @@ impl<'a> Draft<'a> {
         names: &[(&str, String)],
     ) -> Result<Rollback, Findings> {
         let replan = |reason: &str| Rollback::Replan {
-            note: format!("{reason} Plan the reverse change: `cpgen plan change NEW OLD`."),
+            note: format!(
+                "{reason} Apply the earlier values with `cpgen apply -f`, or plan the reverse change: `cpgen plan change NEW OLD`."
+            ),
         };
         let Way { note, to, detour, deletes, handles } = match back {
             Back::Edges(way) => way,
@@ -356,6 +358,8 @@ impl<'a> Draft<'a> {
 /// Returns the id of a plan with these folders.
 fn checksum(folders: &IndexMap<String, Folder>) -> String {
     let mut sum = Sha256::new();
-    folders.values().flat_map(|folder| folder.checked.objects()).for_each(|one| sum.update(one.value.to_string()));
+    let objects = folders.values().flat_map(|folder| folder.checked.objects());
+    // Stored values render the same platform, but may list their keys in another order.
+    objects.filter(|object| !is_carried_values(&object.value)).for_each(|one| sum.update(one.value.to_string()));
     format!("{:.16x}", sum.finalize())
 }

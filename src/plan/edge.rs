@@ -8,8 +8,7 @@ use serde_json::Value;
 use super::format::{Edge, Restart, Risk};
 use super::{UNPLANNABLE, actions};
 use crate::change::assess;
-use crate::manifest::json::text;
-use crate::manifest::{Object, reloads};
+use crate::manifest::{Object, ObjectRef, is_carried_values, reloads};
 
 /// The risks that are the purpose of an edit, so that no order of stages avoids them. A plan names them, and `cpgen apply`
 /// wants each accepted. Any other risk fails the plan, unless its stage declares it.
@@ -48,20 +47,8 @@ const INTENDED: &[&str] = &[
     "unclean-leader",
 ];
 
-/// Returns the name of an object for kubectl: `statefulset.apps/orders-kafka`.
-fn reference(group: &str, kind: &str, name: &str) -> String {
-    let dot = if group.is_empty() { "" } else { "." };
-    format!("{}{dot}{group}/{name}", kind.to_lowercase())
-}
-
-/// Returns the same for an object.
-pub(crate) fn name_of(object: &Value) -> String {
-    let group = text(object, "/apiVersion").split_once('/').map_or("", |(group, _)| group);
-    reference(group, text(object, "/kind"), text(object, "/metadata/name"))
-}
-
-pub(crate) fn of_id(id: &Id) -> String {
-    reference(&id.group, &id.kind, &id.name)
+pub(crate) fn of_id(id: &Id) -> ObjectRef {
+    ObjectRef::new(&id.group, &id.kind, &id.name)
 }
 
 /// The objects of a folder, applied over those of another one or of a cluster.
@@ -75,8 +62,12 @@ pub(crate) struct Transition<'a> {
 impl<'a> Transition<'a> {
     pub fn new(old: impl Iterator<Item = Value>, new: &'a [Object], namespace: &str, minor: Minor) -> Transition<'a> {
         let mut transition = Transition { diff: Diff::default(), objects: new, namespace: namespace.to_owned(), minor };
-        let old = old.map(|value| transition.object(value, "the cluster")).collect();
-        let new = new.iter().map(|object| transition.object(object.value.clone(), &object.template)).collect();
+        let old = old
+            .filter(|value| !is_carried_values(value))
+            .map(|value| transition.object(value, "the cluster"))
+            .collect();
+        let new = new.iter().filter(|object| !is_carried_values(&object.value));
+        let new = new.map(|object| transition.object(object.value.clone(), &object.template)).collect();
         transition.diff = assess(old, new, minor).0;
         let lost = transition.diff.claims.iter().filter(|claims| claims.fate == Fate::Lost).map(|claims| diff::Risk {
             stake: Stake::Data,
@@ -116,7 +107,7 @@ impl<'a> Transition<'a> {
         };
         let risk = |one: &diff::Risk| Risk {
             rule: one.rule.to_owned(),
-            object: of_id(&one.object),
+            object: of_id(&one.object).to_string(),
             sentence: one.sentence.clone(),
             handled: false,
         };

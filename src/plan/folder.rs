@@ -6,6 +6,7 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::format::{FORMAT, Plan};
@@ -18,6 +19,14 @@ use crate::manifest::Object;
 pub const PLAN: &str = "plan.json";
 /// The values at the end, from which `cpgen apply` plans the next change.
 const VALUES: &str = "values.json";
+/// The values of the other folders, from which it plans if the user leaves this plan halfway. Older versions wrote none.
+const STAGE_VALUES: &str = "stage-values.json";
+
+#[derive(Deserialize, Serialize)]
+struct StageValues {
+    format: u32,
+    folders: BTreeMap<String, Saved>,
+}
 
 /// The list of a stage's files. Kustomize and Argo CD know this name too. `kubectl apply -R -f` skips a file without an
 /// extension, and would fail at `kustomization.yaml`.
@@ -31,7 +40,7 @@ pub fn foreign(root: &Path, written: &Written) -> Option<String> {
     let has_format = |text: &str| serde_json::from_str::<Value>(text).is_ok_and(|file| file["format"].is_u64());
     let mut pages = written.folders.keys().map(|name| root.join(name).join(PAGE)).chain([root.join(PAGE)]);
     let page = pages.find_map(|path| has_other(&path, &|text| text.starts_with(MARK)));
-    page.or_else(|| [PLAN, VALUES].iter().find_map(|name| has_other(&root.join(name), &has_format)))
+    page.or_else(|| [PLAN, VALUES, STAGE_VALUES].iter().find_map(|name| has_other(&root.join(name), &has_format)))
 }
 
 /// Writes all folders and pages, and removes those of an earlier plan.
@@ -55,8 +64,16 @@ pub fn write(root: &Path, written: &Written, waits: fn(&Path)) -> Result<emit::W
         }
     }
     let result = fleet.write(true).map_err(failed)?;
-    let end = written.plan.stages.last().map(|stage| written.folders[&stage.edge.folder].side.save());
-    let files = [(VALUES, serde_json::to_string(&end)?), (PLAN, serde_json::to_string_pretty(&written.plan)?)];
+    // The start of a restore or a takeover has no objects, and so no values.
+    let rendered = written.folders.iter().filter(|(_, folder)| !folder.checked.objects().is_empty());
+    let mut values: BTreeMap<String, Saved> =
+        rendered.map(|(name, folder)| (name.clone(), folder.side.save())).collect();
+    let end = written.plan.stages.last().and_then(|stage| values.remove(&stage.edge.folder));
+    let files = [
+        (VALUES, serde_json::to_string(&end)?),
+        (STAGE_VALUES, serde_json::to_string(&StageValues { format: 1, folders: values })?),
+        (PLAN, serde_json::to_string_pretty(&written.plan)?),
+    ];
     for (path, text) in pages(root, written).into_iter().chain(files.map(|(name, text)| (root.join(name), text + "\n")))
     {
         replace(&path, &text).with_context(|| format!("cannot write {}", path.display()))?;
@@ -72,8 +89,8 @@ fn replace(path: &Path, text: &str) -> io::Result<()> {
     Ok(file.persist(path).map(drop)?)
 }
 
-/// Reads the stages of a plan, and its values at the end.
-pub fn read(root: &Path) -> Result<(Plan, Option<Saved>)> {
+/// Reads the stages of a plan, and the values of the folders for which it has them.
+pub fn read(root: &Path) -> Result<(Plan, BTreeMap<String, Saved>)> {
     let path = root.join(PLAN);
     let text = |path: &Path| fs::read_to_string(path).map(|text| text.trim_start_matches('\u{feff}').to_owned());
     let broken = || format!("{} is broken; write the plan again", path.display());
@@ -87,5 +104,9 @@ pub fn read(root: &Path) -> Result<(Plan, Option<Saved>)> {
     if plan.stages.is_empty() || !is_name(&plan.start) || !plan.edges().all(|edge| is_name(&edge.folder)) {
         bail!(broken());
     }
-    Ok((plan, text(&root.join(VALUES)).ok().and_then(|text| serde_json::from_str(&text).ok())))
+    let [end, others] = [VALUES, STAGE_VALUES].map(|name| text(&root.join(name)).unwrap_or_default());
+    let others = serde_json::from_str::<StageValues>(&others).ok().filter(|others| others.format == 1);
+    let mut values = others.map(|others| others.folders).unwrap_or_default();
+    values.extend(plan.stages.last().map(|stage| stage.edge.folder.clone()).zip(serde_json::from_str(&end).ok()));
+    Ok((plan, values))
 }

@@ -6,6 +6,8 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::manifest::ObjectRef;
+
 /// The annotation of what a restore creates, with the uid of the VolumeSnapshot in the backup.
 pub const RESTORED_FROM: &str = "cpgen.dev/restored-from";
 
@@ -87,7 +89,7 @@ pub enum Rollback {
     None { note: String },
 }
 
-/// One step in the cluster. Each can be repeated. Objects are named as for kubectl: `statefulset.apps/orders-kafka`.
+/// One step in the cluster. Each can be repeated.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 #[serde(tag = "action", rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Action {
@@ -98,20 +100,20 @@ pub enum Action {
     /// These objects of another program belong to the platform from now on. Its StatefulSets are deleted, and their pods go on.
     /// `revisions` has the [`revision`] of each StatefulSet whose settings the plan has compared.
     TakeOver {
-        objects: Vec<String>,
+        objects: Vec<ObjectRef>,
         #[serde(default)]
-        revisions: BTreeMap<String, String>,
+        revisions: BTreeMap<ObjectRef, String>,
     },
     /// Deletes objects of another program that would get in the way.
-    Delete { objects: Vec<String> },
+    Delete { objects: Vec<ObjectRef> },
     /// Applies the folder of the edge, without the objects that have one of these values of `cpgen.dev/stage`.
     Apply { except: Vec<String> },
     /// Deletes what is no longer rendered.
-    Prune { objects: Vec<String> },
+    Prune { objects: Vec<ObjectRef> },
     /// Deletes these pods one after another. A StatefulSet does not replace pods that lack one of its PVCs, and with `OnDelete` none.
     ReplacePods { stateful_set: String, pods: Vec<String> },
     /// Waits until workloads have rolled out and Jobs are complete.
-    Wait { objects: Vec<String> },
+    Wait { objects: Vec<ObjectRef> },
     /// Runs the Job with this value of `cpgen.dev/stage` anew. Its objects are in `path` below `folder`.
     RunJob { folder: String, path: String, stage: String },
     /// Deletes PVCs with their data.
@@ -142,18 +144,10 @@ pub fn revision(object: &Value) -> String {
     format!("{}/{}", object["metadata"]["uid"].as_str().unwrap_or_default(), object["metadata"]["generation"])
 }
 
-impl Edge {
-    /// True if the plan has seen this StatefulSet of another program as it is.
-    pub fn has_compared(&self, name: &str, live: &Value) -> bool {
-        let has = |revisions: &BTreeMap<String, String>| revisions.get(name) == Some(&revision(live));
-        self.actions.iter().any(|action| matches!(action, Action::TakeOver { revisions, .. } if has(revisions)))
-    }
-
-    /// True if the object with this name is taken over from another program.
-    pub fn takes_over(&self, name: &str) -> bool {
-        self.actions
-            .iter()
-            .any(|action| matches!(action, Action::TakeOver { objects, .. } if objects.iter().any(|own| own == name)))
+impl Restart {
+    /// True if pods only stop, because there are fewer replicas.
+    pub fn only_stops(&self) -> bool {
+        self.course.contains("they stop")
     }
 }
 

@@ -26,7 +26,7 @@ use crate::render::Templates;
 pub(crate) use actions::{is_prunable, stage_of};
 pub(crate) use backup::backup;
 use draft::{Draft, PLAIN, State, Style};
-pub(crate) use edge::{Transition, name_of, of_id};
+pub(crate) use edge::{Transition, of_id};
 pub(crate) use failover::{Failover, failover};
 pub(crate) use kind::released::{controllers, kraft};
 pub(crate) use kind::scaling::rebalance;

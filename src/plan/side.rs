@@ -37,6 +37,13 @@ pub(crate) struct Saved {
 
 const FORMAT: u32 = 1;
 
+/// The built-in defaults.
+impl Default for Side {
+    fn default() -> Side {
+        Side { tree: defaults().clone(), files: Arc::default() }
+    }
+}
+
 impl Side {
     pub fn save(&self) -> Saved {
         let file = |(key, source): (&String, &Arc<Source>)| (key.clone(), (source.name.clone(), source.text.clone()));

@@ -26,6 +26,7 @@ const PAGES: &[&str] = &[
     include_str!("flags.md"),
     include_str!("patches.md"),
     include_str!("import.md"),
+    include_str!("apply.md"),
 ];
 
 /// All rules: first those of cpgen, then those of Kafka and of Kubernetes. Some names occur twice.

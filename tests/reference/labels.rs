@@ -98,6 +98,12 @@ const ANNOTATIONS: &[Entry] = &[
         "Jobs that run on a change",
         "`Sync`: Argo CD runs the Job with each sync, and waits for it.",
     ],
+    [
+        "argocd.argoproj.io/tracking-id",
+        "what Argo CD applies",
+        "cpgen names the Application, and keeps the annotation.",
+    ],
+    ["argocd.argoproj.io/instance", "what Argo CD applies", "The same, as a label."],
     ["argocd.argoproj.io/hook-delete-policy", "Jobs that run on a change", "`BeforeHookCreation`"],
     [
         "kustomize.toolkit.fluxcd.io/substitute",
@@ -114,6 +120,7 @@ fn the_page_has_all_labels_and_annotations() {
         "src/model",
         "src/manifest",
         "src/apply",
+        "src/observe",
         "src/plan",
         "src/secrets",
         "templates",

@@ -5,6 +5,7 @@ pub mod corridor;
 pub mod instance;
 pub mod judging;
 pub mod keys;
+pub mod memory;
 pub mod mirror;
 pub mod pages;
 pub mod platform;

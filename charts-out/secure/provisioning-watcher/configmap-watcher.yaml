@@ -299,4 +299,4 @@ data:
       fi
       export "$name=$options"
     }
-  checksum: "2c922e49ecf49e1ea7ff6761b9066634"
+  checksum: d2cd9b5add09e55debba4e5223c6b343

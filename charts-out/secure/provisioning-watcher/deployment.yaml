@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "2c922e49ecf49e1ea7ff6761b9066634"
+        cpgen.dev/config-checksum: d2cd9b5add09e55debba4e5223c6b343
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-3aec70e006
+  name: orders-provisioning-e4132ac631
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -27,7 +27,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "304befb2f871e010f79f09f9b4d8b617"
+        cpgen.dev/config-checksum: "9a9a64257be1ded2726898b03c47fc6e"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

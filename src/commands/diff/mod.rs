@@ -27,7 +27,7 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
     let old = reader.read(&args.old, args.old_is, &mut findings)?;
     let new = reader.read(&args.new, args.new_is, &mut findings)?;
     output.warn(findings);
-    let (mut diff, unchecked) = assess(old, new, minor);
+    let (mut diff, unchecked) = assess(reader.without_marks(old, &new), new, minor);
     name_entries(&mut diff);
     output.warn(unchecked);
     if is_plannable(&diff) {

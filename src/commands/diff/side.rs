@@ -1,4 +1,4 @@
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use serde_json::Value;
 use crate::cli::{Diff, Input, Side};
 use crate::commands::input::{platform, tree_of, wrong_flag};
 use crate::commands::{Failure, exceptions, files};
-use crate::manifest::reloads;
+use crate::manifest::{drop_marks, is_carried_values, reloads};
 use crate::pipeline::manifests;
 use crate::render::Templates;
 
@@ -60,6 +60,19 @@ impl SideReader<'_> {
             }
         }
         Ok(objects)
+    }
+
+    /// Removes from the objects of a cluster the marks that Flux, Argo CD or Helm add to any manifest.
+    pub fn without_marks(&self, old: Vec<Object>, new: &[Object]) -> Vec<Object> {
+        let manifests: HashMap<_, _> = new.iter().map(|object| (&object.id, &object.written)).collect();
+        let unmarked = |mut object: Object| match manifests.get(&object.id) {
+            Some(manifest) if object.written["metadata"]["uid"].is_string() => {
+                drop_marks(&mut object.written, manifest);
+                self.object(object.written, object.origin)
+            }
+            _ => object,
+        };
+        old.into_iter().map(unmarked).collect()
     }
 
     fn object(&self, value: Value, origin: Origin) -> Object {
@@ -115,6 +128,8 @@ impl SideReader<'_> {
                     let finding = Finding::error("missing-field", field, sentence, format!("add `{field}`"));
                     broken.push(finding.at(&resource.node.span.place(source)));
                 }
+                // It says again what the other objects say.
+                None if is_carried_values(&value) => {}
                 None => {
                     let origin = Origin { source: source.clone(), span: Some(resource.node.span) };
                     objects.push(self.object(value, origin));

@@ -25,7 +25,7 @@ pub(super) fn commands(plan: &Plan, root: &Path, edge: &Edge) -> String {
                 lines.push(format!("kubectl delete statefulset/{name}{here} --cascade=orphan --ignore-not-found"));
             }
             Action::TakeOver { objects, .. } => {
-                let sets = objects.iter().filter(|object| object.starts_with("statefulset."));
+                let sets = objects.iter().filter(|object| object.is_stateful_set());
                 lines.extend(
                     sets.map(|set| format!("kubectl delete {}{here} --cascade=orphan --ignore-not-found", word(set))),
                 );
@@ -38,7 +38,10 @@ pub(super) fn commands(plan: &Plan, root: &Path, edge: &Edge) -> String {
             }
             Action::Prune { objects } | Action::Delete { objects } if objects.is_empty() => {}
             Action::Prune { objects } | Action::Delete { objects } => {
-                lines.push(format!("kubectl delete{here} --ignore-not-found \\\n  {}", objects.join(" \\\n  ")));
+                lines.push(format!(
+                    "kubectl delete{here} --ignore-not-found \\\n  {}",
+                    objects.iter().map(ToString::to_string).collect::<Vec<_>>().join(" \\\n  ")
+                ));
             }
             Action::ReplacePods { stateful_set, pods } => {
                 let available = format!("--for=jsonpath='{{.status.availableReplicas}}'={}", pods.len());
@@ -50,9 +53,11 @@ pub(super) fn commands(plan: &Plan, root: &Path, edge: &Edge) -> String {
                 }
                 lines.push(format!("kubectl wait statefulset/{stateful_set}{here} {available} --timeout=2h"));
             }
-            Action::Wait { objects } => lines.extend(objects.iter().map(|object| match object.starts_with("job.") {
+            Action::Wait { objects } => lines.extend(objects.iter().map(|object| match object.is_job() {
                 true => format!("kubectl wait {object}{here} --for=condition=complete --timeout=2h"),
-                false => format!("kubectl rollout status {}{here} --timeout=2h", object.replace(".apps/", "/")),
+                false => {
+                    format!("kubectl rollout status {}{here} --timeout=2h", object.to_string().replace(".apps/", "/"))
+                }
             })),
             Action::RunJob { folder, path: own, stage } => {
                 let job = format!("job{here} -l {PLATFORM_LABEL}={},{STAGE_LABEL}={stage}", plan.platform);

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use kube_verdict::source::visible;
 
 use super::Written;
-use super::format::{Action, Edge, Plan, Rollback, Stage};
+use super::format::{Action, Edge, Plan, Restart, Rollback, Stage};
 use crate::values::{from_value, write};
 use commands::commands;
 pub(super) use commands::in_namespace;
@@ -93,8 +93,11 @@ pub(crate) fn summary(stages: &[Stage]) -> String {
     let width = stages.iter().map(|stage| stage.edge.folder.len()).max().unwrap_or(0);
     let lines = |stage: &Stage| {
         let [pods, _, back] = cells(stage);
+        let restarts = &stage.edge.restarts;
+        let verb =
+            if !restarts.is_empty() && restarts.iter().all(Restart::only_stops) { "stops pods of" } else { "restarts" };
         format!(
-            "  {:width$}  {}\n  {:width$}    restarts: {pods}; rollback: {back}\n",
+            "  {:width$}  {}\n  {:width$}    {verb}: {pods}; rollback: {back}\n",
             stage.edge.folder, stage.title, ""
         )
     };

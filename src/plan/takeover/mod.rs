@@ -10,17 +10,16 @@ use kube_verdict::source::{Finding, Findings};
 use serde_json::{Value, json};
 
 use super::draft::{Draft, PLAIN, State, Style};
-use super::edge::name_of;
 use super::format::{Action, Restart, revision};
 use super::kind::listeners::serves;
 use super::page::in_namespace;
 use super::step::{Actions, Back, Step};
 use super::{Request, Side, UNPLANNABLE, Written, actions, only};
-use crate::manifest::Object;
+use crate::manifest::{Object, ObjectRef};
 use crate::model::part::listener::Listener;
 use crate::model::task::Task;
 
-const BUDGET: &str = "poddisruptionbudget.";
+const BUDGET: &str = "poddisruptionbudget";
 
 /// What runs.
 pub(crate) struct Release {
@@ -72,7 +71,7 @@ pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Resu
     let (shared, left) = overlap(release, target.checked.objects());
     let before = adopt(shared.into_iter().filter(|name| !taken_first.contains(name)).collect(), BTreeMap::new());
     // A pod with two disruption budgets cannot be evicted, and the old policies close the ports of agents.
-    let is_in_the_way = |name: &String| name.starts_with(BUDGET) || name.starts_with("networkpolicy.");
+    let is_in_the_way = |name: &ObjectRef| name.kind == BUDGET || name.kind == "networkpolicy";
     let after = vec![Action::Delete { objects: left.into_iter().filter(is_in_the_way).collect() }];
     let about = format!(
         "The StatefulSets get rolling updates, and the NetworkPolicies and the disruption budget are cpgen's. **Then make Helm \
@@ -91,25 +90,25 @@ pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Resu
 }
 
 /// Returns the names of the release's objects that are among `rendered`, and those of the others.
-fn overlap(release: &Release, rendered: &[Object]) -> (Vec<String>, Vec<String>) {
-    let ours: Vec<String> = rendered.iter().map(|object| name_of(&object.value)).collect();
-    release.objects.iter().map(name_of).partition(|name| ours.contains(name))
+fn overlap(release: &Release, rendered: &[Object]) -> (Vec<ObjectRef>, Vec<ObjectRef>) {
+    let ours: Vec<ObjectRef> = rendered.iter().map(|object| ObjectRef::of(&object.value)).collect();
+    release.objects.iter().map(ObjectRef::of).partition(|name| ours.contains(name))
 }
 
 /// Returns the actions that make objects of the release the platform's.
-fn adopt(objects: Vec<String>, revisions: BTreeMap<String, String>) -> Vec<Action> {
+fn adopt(objects: Vec<ObjectRef>, revisions: BTreeMap<ObjectRef, String>) -> Vec<Action> {
     // An apply keeps the chart's fields, and the API server refuses `minAvailable` beside `maxUnavailable`.
-    let budgets: Vec<String> = objects.iter().filter(|name| name.starts_with(BUDGET)).cloned().collect();
+    let budgets: Vec<ObjectRef> = objects.iter().filter(|name| name.kind == BUDGET).cloned().collect();
     let replace = (!budgets.is_empty()).then_some(Action::Delete { objects: budgets });
     [Action::TakeOver { objects, revisions }].into_iter().chain(replace).collect()
 }
 
 /// Returns the stage in which the pods change hands. `shared` names the objects that both sides have.
-fn replace_pods(release: &Release, state: &State, shared: Vec<String>, request: &Request) -> Step {
+fn replace_pods(release: &Release, state: &State, shared: Vec<ObjectRef>, request: &Request) -> Step {
     let (comparison, risks) = settings::compare(release, state, request.accepted);
     let task = Task::Compare(comparison);
     let sets = release.objects.iter().filter(|object| object["kind"] == "StatefulSet");
-    let mut change = adopt(shared, sets.map(|set| (name_of(set), revision(set))).collect());
+    let mut change = adopt(shared, sets.map(|set| (ObjectRef::of(set), revision(set))).collect());
     change.push(Action::Apply { except: vec![task.name().to_owned()] });
     let mut pools: Vec<_> = state.platform.cluster.pools.iter().collect();
     pools.sort_by_key(|pool| !pool.roles.is_controller);
@@ -187,11 +186,11 @@ fn check_identity(draft: &Draft, release: &Release) -> Result<(), Findings> {
 /// Refuses values that would take an address from clients, or let more of them in.
 fn check_access(draft: &Draft, release: &Release) -> Result<(), Findings> {
     let refuse = |object: &Value, sentence: &str, fix: &str| {
-        Err(only(Finding::error(UNPLANNABLE, name_of(object), sentence, fix)))
+        Err(only(Finding::error(UNPLANNABLE, ObjectRef::of(object).to_string(), sentence, fix)))
     };
     let kind = |service: &Value| service["spec"]["type"].as_str().unwrap_or("ClusterIP").to_owned();
     for old in &release.objects {
-        let new = draft.target.checked.objects().iter().find(|new| name_of(&new.value) == name_of(old));
+        let new = draft.target.checked.objects().iter().find(|new| ObjectRef::of(&new.value) == ObjectRef::of(old));
         if old["kind"] == "Service" && new.is_some_and(|new| kind(&new.value) != kind(old)) {
             return refuse(
                 old,

@@ -1,0 +1,107 @@
+# Source: cpgen/rendered-values/configmap.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cp-rendered-values
+  labels:
+    cpgen.dev/platform: cp
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/managed-by: cpgen
+    app.kubernetes.io/name: rendered-values
+  annotations:
+    cpgen.dev/reload: live
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  format: "1"
+  values.yaml: |
+    platform:
+      version: 8.3.2
+    defaults:
+      placement:
+        hosts: none
+        zones: none
+    zookeeper:
+      placement:
+        hosts: none
+        zones: none
+    kraft:
+      replicas: 1
+      quorum: dynamic
+      storage:
+        metadata:
+          size: 1Gi
+      resources:
+        requests:
+          cpu: 50m
+        limits:
+          memory: 512Mi
+      placement:
+        hosts: none
+        zones: none
+    kafka:
+      replicas: 1
+      storage:
+        disk0:
+          size: 2Gi
+      resources:
+        requests:
+          cpu: 100m
+        limits:
+          memory: 1Gi
+      placement:
+        hosts: none
+        zones: none
+      minReadySeconds: 0
+    schemaRegistry:
+      enabled: false
+      replicas: 1
+      resources:
+        requests:
+          cpu: 50m
+        limits:
+          memory: 512Mi
+      placement:
+        hosts: none
+        zones: none
+    connect:
+      enabled: false
+      replicas: 1
+      resources:
+        requests:
+          cpu: 100m
+        limits:
+          memory: 1Gi
+      placement:
+        hosts: none
+        zones: none
+    restProxy:
+      enabled: false
+      resources:
+        requests:
+          cpu: 50m
+        limits:
+          memory: 512Mi
+      placement:
+        hosts: none
+        zones: none
+    ksql:
+      enabled: false
+      storage:
+        state:
+          size: 1Gi
+      resources:
+        requests:
+          cpu: 100m
+        limits:
+          memory: 1Gi
+      placement:
+        hosts: none
+        zones: none
+    controlCenter:
+      placement:
+        hosts: none
+        zones: none
+    provisioning:
+      placement:
+        hosts: none
+        zones: none

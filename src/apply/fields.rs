@@ -1,0 +1,133 @@
+//! Which fields of a live object cpgen has rendered, whoever has applied them.
+//!
+//! A server-side apply removes only fields that its own manager alone owns. So before cpgen changes an object that Flux, Helm or
+//! another manager has applied, it moves the rendered fields to its own entry in `managedFields`. That changes no spec. The apply
+//! then removes what is no longer rendered, in the same write as the rest of the change.
+//!
+//! A field is rendered if the manifest that cpgen rendered before has it. If that manifest is not known, a field is rendered if
+//! its manager also owns the label of the platform. The marks of tools never are.
+
+use kube_verdict::pod::items;
+use serde_json::{Map, Value, json};
+
+use crate::manifest::is_mark;
+use crate::model::resolved::PLATFORM_LABEL;
+
+/// The annotation that a client-side apply leaves.
+pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
+/// A set of fields in the format `FieldsV1`. Its members are `f:NAME`, `k:KEYS` and `v:VALUE`, and `.` for the parent itself.
+type Set = Map<String, Value>;
+
+/// The manifests of one object around a change.
+#[derive(Clone, Copy)]
+pub struct Manifests<'m> {
+    /// `None` if it is not known.
+    pub before: Option<&'m Value>,
+    pub after: &'m Value,
+}
+
+/// True if a server-side apply has applied the rendered manifest. A client-side apply would then remove no field.
+pub fn is_applied_on_server(live: &Value) -> bool {
+    items(&live["metadata"], "managedFields").any(|entry| entry["operation"] == "Apply" && has_applied_manifest(entry))
+}
+
+fn has_applied_manifest(entry: &Value) -> bool {
+    entry["fieldsV1"]["f:metadata"]["f:labels"].get(format!("f:{PLATFORM_LABEL}")).is_some()
+}
+
+fn is_own(entry: &Value, manager: &str) -> bool {
+    entry["manager"] == manager && entry["operation"] == "Apply" && entry.get("subresource").is_none()
+}
+
+/// Returns `managedFields` in which `manager` alone owns all rendered fields. `None` if it does already.
+pub fn handed_over(live: &Value, manifests: Manifests, manager: &str) -> Option<Vec<Value>> {
+    let last_applied = live["metadata"]["annotations"][LAST_APPLIED].as_str().filter(|_| manifests.before.is_none());
+    let last_applied: Option<Value> = last_applied.and_then(|text| serde_json::from_str(text).ok());
+    let (mut own, mut others, mut has_moved) = (Set::new(), Vec::new(), false);
+    for entry in items(&live["metadata"], "managedFields") {
+        let set = entry["fieldsV1"].as_object().cloned().unwrap_or_default();
+        let is_update = entry["operation"] == "Update";
+        let before = manifests.before.or(last_applied.as_ref().filter(|_| is_update));
+        if is_own(entry, manager) {
+            unite(&mut own, set);
+        } else if entry.get("subresource").is_some() || before.is_none() && !has_applied_manifest(entry) {
+            others.push(entry.clone());
+        } else {
+            let (rendered, rest) = split(set, before, Some(manifests.after), is_update);
+            has_moved |= !rendered.is_empty();
+            unite(&mut own, rendered);
+            if !rest.is_empty() {
+                let mut entry = entry.clone();
+                entry["fieldsV1"] = rest.into();
+                others.push(entry);
+            }
+        }
+    }
+    let version = &live["apiVersion"];
+    others.push(
+        json!({ "manager": manager, "operation": "Apply", "apiVersion": version, "fieldsType": "FieldsV1", "fieldsV1": own }),
+    );
+    has_moved.then_some(others)
+}
+
+/// Changes a copy of a live object so that `diff` predicts a server-side apply by `manager` after the handover.
+pub fn as_handed_over(live: &mut Value, manifests: Manifests, manager: &str) {
+    let entries = handed_over(live, manifests, manager)
+        .unwrap_or_else(|| items(&live["metadata"], "managedFields").cloned().collect());
+    let Some(own) = entries.into_iter().find(|entry| is_own(entry, manager)) else { return };
+    live["metadata"]["managedFields"] = json!([own]);
+    if let Some(annotations) = live["metadata"].get_mut("annotations").and_then(Value::as_object_mut) {
+        annotations.shift_remove(LAST_APPLIED);
+    }
+}
+
+/// Returns the members of `set` that `before` has, and the others. A manager of the kind `Update` also owns the defaults that the
+/// server has added. With `has_defaults`, these go with the part that `after` no longer has, which would be invalid without it.
+fn split(set: Set, before: Option<&Value>, after: Option<&Value>, has_defaults: bool) -> (Set, Set) {
+    let (mut rendered, mut rest) = (Set::new(), Set::new());
+    for (member, inner) in set {
+        let (old, new) = (before.map(|value| part(value, &member)), after.and_then(|value| part(value, &member)));
+        let name = member.strip_prefix("f:").unwrap_or_default();
+        let is_of_tool = name == LAST_APPLIED || is_mark(name) && new.is_none();
+        let is_shared_map = ["labels", "annotations"].contains(&name);
+        let goes_whole = new.is_none() && (name.is_empty() || has_defaults && !is_shared_map);
+        match inner {
+            _ if member == "." => drop(rendered.insert(member, inner)),
+            _ if is_of_tool || matches!(old, Some(None)) => drop(rest.insert(member, inner)),
+            Value::Object(inner) if !inner.is_empty() && !goes_whole => {
+                let (inside, outside) = split(inner, old.flatten(), new, has_defaults);
+                for (half, members) in [(&mut rendered, inside), (&mut rest, outside)] {
+                    half.extend((!members.is_empty()).then(|| (member.clone(), members.into())));
+                }
+            }
+            _ => drop(rendered.insert(member, inner)),
+        }
+    }
+    (rendered, rest)
+}
+
+/// Returns the part of a manifest that a member of a set names.
+fn part<'v>(value: &'v Value, member: &str) -> Option<&'v Value> {
+    let (prefix, rest) = member.split_once(':')?;
+    if prefix == "f" {
+        return value.get(rest);
+    }
+    let named: Value = serde_json::from_str(rest).ok()?;
+    // The server adds the protocol of a port.
+    let has =
+        |item: &Value, (key, wanted): (&String, &Value)| item.get(key).map_or(wanted == "TCP", |own| own == wanted);
+    value.as_array()?.iter().find(|item| match named.as_object().filter(|_| prefix == "k") {
+        Some(keys) => keys.iter().all(|key| has(item, key)),
+        None => **item == named,
+    })
+}
+
+fn unite(set: &mut Set, other: Set) {
+    for (member, inner) in other {
+        match (set.get_mut(&member), inner) {
+            (Some(Value::Object(known)), Value::Object(inner)) => unite(known, inner),
+            (_, inner) => drop(set.insert(member, inner)),
+        }
+    }
+}

@@ -1,0 +1,188 @@
+//! Which objects of an observation are cpgen's, and how they differ from manifests.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kube_verdict::diff::{Outcome, Status};
+use kube_verdict::pod::items;
+use kube_verdict::schema::Minor;
+use serde_json::Value;
+
+use super::fields::{self, LAST_APPLIED, Manifests, is_applied_on_server};
+use crate::cluster::{ApplyMode, ObjectRef};
+use crate::manifest::json::text;
+use crate::manifest::{CHECKSUM_ANNOTATION, Object, drop_marks, is_carried_values};
+use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
+use crate::observe::Observation;
+use crate::plan::{Transition, is_prunable, of_id};
+
+/// A client-side apply copies each object into an annotation of at most this size.
+const ANNOTATION_BYTES: usize = 255 << 10;
+
+/// What a run knows beside the observation.
+pub struct Terms {
+    pub minor: Minor,
+    /// What the flags ask for.
+    pub mode: ApplyMode,
+    /// The objects that cpgen is known to have rendered for this platform.
+    pub rendered: BTreeSet<ObjectRef>,
+    /// True if that list may lack some, so that their labels and names have to tell.
+    pub trusts_labels: bool,
+}
+
+/// The cluster, as the manifests `wanted` find it.
+pub struct Inventory<'o> {
+    pub observation: &'o Observation,
+    /// The objects of cpgen, and others that have the name of one that is wanted.
+    pub objects: BTreeMap<ObjectRef, &'o Value>,
+    /// The objects with the platform's label that are somebody else's.
+    pub strangers: Vec<ObjectRef>,
+    /// How the manifests are applied.
+    pub mode: ApplyMode,
+    minor: Minor,
+}
+
+/// Returns the ConfigMap with the values that manifests carry.
+pub fn carried<'v>(objects: impl IntoIterator<Item = &'v Value>) -> Option<&'v Value> {
+    objects.into_iter().find(|object| is_carried_values(object))
+}
+
+pub fn values_of(objects: &[Object]) -> impl Iterator<Item = &Value> {
+    objects.iter().map(|object| &object.value)
+}
+
+pub fn label<'v>(object: &'v Value, key: &str) -> Option<&'v str> {
+    object["metadata"]["labels"][key].as_str()
+}
+
+/// True for the StatefulSets of brokers, controllers and ZooKeeper.
+pub fn is_node_set(object: &Value) -> bool {
+    let component = label(object, "app.kubernetes.io/name").unwrap_or_default();
+    object["kind"] == "StatefulSet" && ["kafka", "kraft", "zookeeper"].contains(&component)
+}
+
+impl<'o> Inventory<'o> {
+    pub fn new(observation: &'o Observation, terms: &Terms, wanted: &[Object]) -> Inventory<'o> {
+        let names: BTreeSet<ObjectRef> = values_of(wanted).map(ObjectRef::of).collect();
+        let (mut objects, mut strangers) = (BTreeMap::new(), Vec::new());
+        let platform = observation.platform.as_str();
+        for object in &observation.objects {
+            let name = ObjectRef::of(object);
+            let has_owner = items(&object["metadata"], "ownerReferences").next().is_some();
+            let is_labelled = label(object, PLATFORM_LABEL) == Some(platform) && !has_owner;
+            let is_rendered = terms.rendered.contains(&name) || terms.trusts_labels && looks_rendered(object, platform);
+            if names.contains(&name) || is_labelled && is_rendered && is_prunable(text(object, "/kind")) {
+                objects.insert(name, object);
+            } else if is_labelled && object["metadata"]["namespace"].is_string() {
+                strangers.push(name);
+            }
+        }
+        let mut inventory = Inventory { observation, objects, strangers, mode: terms.mode.clone(), minor: terms.minor };
+        // Helm leaves no annotation from which a client-side apply would know what to remove.
+        let needs_server =
+            |live: &Value| is_applied_on_server(live) || live["metadata"]["annotations"][LAST_APPLIED].is_null();
+        inventory.mode.is_server_side |= inventory.own().any(needs_server)
+            || values_of(wanted).any(|object| object.to_string().len() > ANNOTATION_BYTES);
+        inventory
+    }
+
+    pub fn get(&self, name: &ObjectRef) -> Option<&'o Value> {
+        self.objects.get(name).copied()
+    }
+
+    fn has_label(&self, object: &Value) -> bool {
+        label(object, PLATFORM_LABEL) == Some(&self.observation.platform)
+    }
+
+    /// Iterates over the objects that have the label of the platform.
+    pub fn own(&self) -> impl Iterator<Item = &'o Value> {
+        self.objects.values().copied().filter(|object| self.has_label(object))
+    }
+
+    /// True if an object of this name exists, and lacks the label of the platform.
+    pub fn is_foreign(&self, name: &ObjectRef) -> bool {
+        self.get(name).is_some_and(|object| !self.has_label(object))
+    }
+
+    pub fn has_workloads(&self) -> bool {
+        self.own().any(|object| ["StatefulSet", "Deployment"].contains(&text(object, "/kind")))
+    }
+
+    /// Returns the values that the applied manifests carry.
+    pub fn carried(&self) -> Option<&'o Value> {
+        carried(&self.observation.objects)
+    }
+
+    /// Returns those of `previous` that are certain to be what cpgen has rendered for the live objects. The carried values have
+    /// no topics, users and connectors, so they prove nothing about provisioning and Connect.
+    pub fn rendered_before<'p>(&self, previous: &'p [Object], wanted: &[Object]) -> BTreeMap<ObjectRef, &'p Value> {
+        let is_live = |objects: &[Object]| {
+            carried(values_of(objects)).zip(self.carried()).is_some_and(|(own, live)| own["data"] == live["data"])
+        };
+        // An earlier run may have applied the ConfigMap of `wanted` already.
+        let is_known = is_live(previous) || is_live(wanted);
+        let is_certain = |object: &&Value| {
+            is_known && !matches!(label(object, "app.kubernetes.io/name"), Some("provisioning" | "connect"))
+        };
+        // Another version of cpgen renders other scripts, and so another checksum.
+        let checksum =
+            |object: &Value| object["spec"]["template"]["metadata"]["annotations"][CHECKSUM_ANNOTATION].clone();
+        let named = values_of(previous).filter(is_certain).map(|object| (ObjectRef::of(object), object));
+        named.filter(|(name, object)| self.get(name).is_some_and(|live| checksum(live) == checksum(object))).collect()
+    }
+
+    /// Predicts what applying `wanted` does. `previous` are the manifests that the cluster is thought to have.
+    pub fn compare<'w>(&self, previous: &[Object], wanted: &'w [Object]) -> Transition<'w> {
+        let before = self.rendered_before(previous, wanted);
+        let after: BTreeMap<ObjectRef, &Value> =
+            values_of(wanted).map(|object| (ObjectRef::of(object), object)).collect();
+        let as_rendered = |(name, live): (&ObjectRef, &&Value)| {
+            let mut live = (*live).clone();
+            if let Some(after) = after.get(name).filter(|_| self.has_label(&live)) {
+                if self.mode.is_server_side {
+                    fields::as_handed_over(
+                        &mut live,
+                        Manifests { before: before.get(name).copied(), after },
+                        self.mode.manager(),
+                    );
+                }
+                drop_marks(&mut live, after);
+            }
+            live
+        };
+        Transition::new(self.objects.iter().map(as_rendered), wanted, &self.observation.namespace, self.minor)
+    }
+
+    /// Returns the objects of a folder that the cluster lacks or has otherwise.
+    pub fn differences(&self, objects: &[Object]) -> Vec<ObjectRef> {
+        differences(&self.compare(objects, objects))
+    }
+}
+
+/// Jobs expire, and the throttle of a stage may be edited, so these do not count.
+pub fn differences(transition: &Transition) -> Vec<ObjectRef> {
+    let differs = |outcome: &&Outcome| match (outcome.status, &outcome.new) {
+        _ if outcome.id.kind == "Job" => false,
+        (Status::Changed, Some(new)) => label(&new.stored, STAGE_LABEL).is_none(),
+        (status, _) => status == Status::Added,
+    };
+    transition.diff.outcomes.iter().filter(differs).map(|outcome| of_id(&outcome.id)).collect()
+}
+
+/// True if an object has been applied with the labels and the name that cpgen gives. `kubectl expose` copies labels too.
+fn looks_rendered(object: &Value, platform: &str) -> bool {
+    let name = text(object, "/metadata/name");
+    let component = label(object, "app.kubernetes.io/name").unwrap_or("monitoring");
+    let is_named = name.starts_with(&format!("{platform}-{component}"))
+        || component == "monitoring" && name.starts_with(platform)
+        || label(object, "app").is_some_and(|chart| name.contains(chart));
+    let annotations = &object["metadata"]["annotations"];
+    let is_applied = match label(object, "app.kubernetes.io/managed-by") {
+        Some("cpgen") => annotations[LAST_APPLIED].is_string() || is_applied_on_server(object),
+        Some("Helm") => annotations["meta.helm.sh/release-name"].is_string(),
+        _ => false,
+    };
+    label(object, "app.kubernetes.io/part-of") == Some("confluent-platform")
+        && object["metadata"]["namespace"].is_string()
+        && is_named
+        && is_applied
+}

@@ -1,0 +1,278 @@
+//! The objections to a leg. Each is measured in the cluster just before the leg, because other tools and people act too.
+//!
+//! The cluster must look like the folder before, and the change must have no risk that the plan does not know. An action can add
+//! preconditions of its own, and can take over objects that would otherwise be refused: see [`Replacements`] and [`of_action`].
+
+use std::collections::BTreeSet;
+
+use kube_verdict::diff::Risk;
+use serde_json::Value;
+
+use super::inventory::{Inventory, is_node_set, label, values_of};
+use super::record::Record;
+use super::risks::{DELETE_PVC, FOREIGN_OBJECT, JOBS_WITHOUT_RETURN, OTHER_OWNER, Objection, UNEXPECTED_STATE};
+use super::route::Leg;
+use super::{Error, Result, listed, shortened};
+use crate::cluster::ObjectRef;
+use crate::manifest::json::text;
+use crate::model::resolved::STAGE_LABEL;
+use crate::observe::owner;
+use crate::plan::format::{Action, Edge, RESTORED_FROM, revision};
+use crate::plan::{Transition, of_id};
+
+/// `cpgen diff` warns of Jobs that `kubectl apply` leaves. `cpgen apply` prunes them.
+const PRUNED: &str = "leftover-job";
+
+/// A leg, and the cluster just before it.
+pub struct Situation<'s> {
+    pub leg: &'s Leg<'s>,
+    pub inventory: &'s Inventory<'s>,
+    /// What applying the folder of the leg would do.
+    pub transition: Transition<'s>,
+    pub replacements: Replacements,
+}
+
+/// What the actions before `Apply` do to objects that the folder has too.
+#[derive(Default)]
+pub struct Replacements {
+    /// Objects of another program that belong to the platform afterwards.
+    pub adopted: BTreeSet<ObjectRef>,
+    /// StatefulSets that are deleted without their pods, and made again.
+    pub orphaned: BTreeSet<ObjectRef>,
+    /// Other objects that are deleted and made again.
+    pub deleted: BTreeSet<ObjectRef>,
+}
+
+impl Replacements {
+    pub fn contains(&self, name: &ObjectRef) -> bool {
+        self.orphaned.contains(name) || self.deleted.contains(name)
+    }
+}
+
+impl<'s> Situation<'s> {
+    pub fn new(leg: &'s Leg, inventory: &'s Inventory) -> Situation<'s> {
+        let transition = inventory.compare(leg.previous(), leg.wanted());
+        let refused: BTreeSet<ObjectRef> = refused(&transition).collect();
+        let mut replacements = Replacements::default();
+        // An earlier run may have replaced them already.
+        let is_foreign = |name: &&ObjectRef| inventory.is_foreign(name);
+        for action in leg.edge.actions.iter().take_while(|action| !matches!(action, Action::Apply { .. })) {
+            match action {
+                Action::OrphanStatefulSet { name } => {
+                    replacements.orphaned.extend(refused.get(&ObjectRef::stateful_set(name)).cloned());
+                }
+                Action::TakeOver { objects, .. } => {
+                    replacements.adopted.extend(objects.iter().filter(is_foreign).cloned());
+                    let sets = objects.iter().filter(is_foreign).filter(|name| name.is_stateful_set());
+                    replacements.orphaned.extend(sets.cloned());
+                }
+                Action::Delete { objects } => replacements.deleted.extend(objects.iter().filter(is_foreign).cloned()),
+                _ => {}
+            }
+        }
+        Situation { leg, inventory, transition, replacements }
+    }
+
+    /// True if an earlier run has applied the folder, and with it a Job that still runs. The Job of a backup has scaled the
+    /// StatefulSets to 0 then, and nothing else may start them.
+    pub fn is_job_in_charge(&self) -> bool {
+        let is_applied = |stage: &str| {
+            let applies = |action: &Action| matches!(action, Action::Apply { except } if !except.iter().any(|later| later == stage));
+            self.leg.edge.actions.iter().any(applies)
+                && !values_of(self.leg.previous()).any(|object| label(object, STAGE_LABEL) == Some(stage))
+        };
+        let jobs = values_of(self.leg.wanted()).filter(|job| label(job, STAGE_LABEL).is_some_and(is_applied));
+        let mut live =
+            jobs.filter(|job| job["kind"] == "Job").filter_map(|job| self.inventory.get(&ObjectRef::of(job)));
+        self.leg.has_begun && live.any(|job| !super::steps::has_ended(job))
+    }
+
+    /// Returns the risks of the change that the plan does not know.
+    pub fn surprises(&self) -> impl Iterator<Item = &Risk> {
+        let is_job_in_charge = self.is_job_in_charge();
+        self.transition.diff.risks.iter().filter(move |risk| {
+            let name = of_id(&risk.object);
+            let is_known =
+                self.leg.edge.risks.iter().any(|known| known.rule == risk.rule && known.object == name.to_string());
+            // The scripts of a chart hide its settings from `diff`. The plan has compared them.
+            let is_compared = name.is_stateful_set() && self.replacements.adopted.contains(&name);
+            !is_known && !is_compared && !is_job_in_charge && risk.rule != PRUNED
+        })
+    }
+}
+
+fn refused<'t>(transition: &'t Transition) -> impl Iterator<Item = ObjectRef> + 't {
+    transition.diff.outcomes.iter().filter(|outcome| !outcome.refusals.is_empty()).map(|outcome| of_id(&outcome.id))
+}
+
+/// Returns the objections that the plan knows, so that the user hears of them before the first leg.
+pub fn planned(edge: &Edge) -> Vec<Objection> {
+    let open = edge.risks.iter().filter(|risk| !risk.handled && risk.rule != PRUNED);
+    let risks = open.map(|risk| Objection::new(&risk.rule, format!("{}: {}", risk.object, risk.sentence)));
+    let deletions = edge.actions.iter().filter_map(|action| match action {
+        Action::DeletePvcs { names } => {
+            Some(Objection::new(DELETE_PVC, format!("{} are deleted with their data", listed(names))))
+        }
+        _ => None,
+    });
+    risks.chain(deletions).collect()
+}
+
+/// Returns an objection for each tool that would undo the run.
+pub fn owners(inventory: &Inventory) -> Vec<Objection> {
+    let workloads = inventory.own().filter(|object| ["StatefulSet", "Deployment"].contains(&text(object, "/kind")));
+    let objection = |owner| {
+        let text = format!(
+            "{owner} owns this platform, and its next sync or upgrade undoes this run, also in the middle of a stage; make the \
+             change there, or suspend it until it has the same values"
+        );
+        Objection::new(OTHER_OWNER, text)
+    };
+    owner::of(workloads).into_iter().map(objection).collect()
+}
+
+/// Returns the objects outside the platform that [`objections`] needs to see.
+pub fn needs(leg: &Leg) -> Vec<ObjectRef> {
+    let mut names = Vec::new();
+    for action in &leg.edge.actions {
+        match action {
+            Action::RestorePvcs { objects, snapshots } => {
+                names.extend(objects.iter().map(ObjectRef::of).chain(snapshots.keys().map(|name| snapshot(name))));
+            }
+            Action::Delete { objects } => names.extend(objects.iter().cloned()),
+            _ => {}
+        }
+    }
+    if jobs_without_return(leg).next().is_some() {
+        names.extend(first_pvcs(leg));
+    }
+    names
+}
+
+/// Returns the objections to a leg, or an error if accepting would not help.
+pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objection>> {
+    let Situation { leg, inventory, replacements, .. } = situation;
+    let mut objections = points_of_no_return(situation, record);
+    let differences = if leg.expects_from { inventory.differences(leg.previous()) } else { Vec::new() };
+    if !differences.is_empty() {
+        let text = format!(
+            "the cluster is not as {} has it, so this stage also changes {}; other values, an edit or another version of cpgen \
+             can be the cause",
+            leg.from,
+            shortened(&differences)
+        );
+        objections.push(Objection::new(UNEXPECTED_STATE, text));
+    }
+    let is_given = |name: &ObjectRef| replacements.adopted.contains(name) || replacements.contains(name);
+    let foreign: Vec<_> =
+        inventory.objects.keys().filter(|name| inventory.is_foreign(name) && !is_given(name)).collect();
+    if !foreign.is_empty() {
+        let text = format!("these exist, and do not belong to this platform: {}", shortened(&foreign));
+        objections.push(Objection::new(FOREIGN_OBJECT, text));
+    }
+    for action in &leg.edge.actions {
+        objections.extend(of_action(action, situation)?);
+    }
+    objections.extend(situation.surprises().map(|risk| {
+        Objection::new(risk.rule, format!("{}: {}\n  instead: {}", of_id(&risk.object), risk.sentence, risk.instead))
+    }));
+    match refused(&situation.transition).find(|name| !replacements.contains(name)) {
+        Some(name) => {
+            Err(Error::Stopped(format!("the API server would refuse {name}; `cpgen diff` with the cluster says why")))
+        }
+        None => Ok(objections),
+    }
+}
+
+/// Iterates over the Jobs of the folder that cannot be undone, each with its entry in [`JOBS_WITHOUT_RETURN`].
+pub fn jobs_without_return<'p>(
+    leg: &Leg<'p>,
+) -> impl Iterator<Item = (&'p Value, (&'static str, &'static str, &'static str))> {
+    let entry = |job: &'p Value| {
+        Some((job, JOBS_WITHOUT_RETURN.into_iter().find(|entry| label(job, STAGE_LABEL) == Some(entry.0))?))
+    };
+    values_of(leg.wanted()).filter(|object| object["kind"] == "Job").filter_map(entry)
+}
+
+/// Returns the first PVC of each StatefulSet of nodes.
+fn first_pvcs(leg: &Leg) -> Vec<ObjectRef> {
+    let pvc = |set: &Value| {
+        let claim = set.pointer("/spec/volumeClaimTemplates/0/metadata/name")?.as_str()?;
+        Some(ObjectRef::pvc(&format!("{claim}-{}-0", text(set, "/metadata/name"))))
+    };
+    values_of(leg.wanted()).filter(|object| is_node_set(object)).filter_map(pvc).collect()
+}
+
+fn points_of_no_return(situation: &Situation, record: &Record) -> Vec<Objection> {
+    let Situation { leg, inventory, .. } = situation;
+    let mut objections = Vec::new();
+    if let Some(stage) = leg.no_return.filter(|_| !leg.has_begun) {
+        let text = format!("{} is a point of no return. {}", stage.edge.folder, stage.rollback.note());
+        objections.push(Objection::new(stage.name(), text));
+    }
+    // A new cluster is formatted as the Job would leave it.
+    let is_new =
+        !inventory.own().any(is_node_set) && first_pvcs(leg).iter().all(|name| found(inventory, name).is_none());
+    for (job, (stage, name, effect)) in jobs_without_return(leg).filter(|_| !is_new && !leg.is_rollback) {
+        // The Job expires, and its ConfigMap stays. If either is there for this version, somebody has started it before.
+        let version = label(job, "app.kubernetes.io/version");
+        let is_same = |live: &Value| {
+            label(live, STAGE_LABEL) == Some(stage) && label(live, "app.kubernetes.io/version") == version
+        };
+        let is_passed = inventory.own().any(is_same) || record.objects.contains(&ObjectRef::of(job));
+        if !is_passed && !objections.iter().any(|objection| objection.name == name) {
+            objections
+                .push(Objection::new(name, format!("{} is a point of no return: it {effect}", ObjectRef::of(job))));
+        }
+    }
+    objections
+}
+
+fn snapshot(name: &str) -> ObjectRef {
+    ObjectRef::new("snapshot.storage.k8s.io", "VolumeSnapshot", name)
+}
+
+/// Returns an object of the observation, also one of [`needs`].
+pub fn found<'o>(inventory: &Inventory<'o>, name: &ObjectRef) -> Option<&'o Value> {
+    let observation = inventory.observation;
+    let is_it = |object: &&Value| object["metadata"]["name"] == name.name.as_str() && ObjectRef::of(object) == *name;
+    observation.claims.iter().chain(&observation.objects).find(is_it)
+}
+
+/// Checks the preconditions of one action.
+fn of_action(action: &Action, situation: &Situation) -> Result<Vec<Objection>> {
+    let Situation { leg, inventory, replacements, .. } = situation;
+    match action {
+        Action::TakeOver { objects, revisions } => {
+            let has_changed = |name: &&ObjectRef| revisions.get(*name) != inventory.get(name).map(revision).as_ref();
+            let sets = objects.iter().filter(|name| name.is_stateful_set() && replacements.adopted.contains(name));
+            let text = |name| format!("{name} has changed since the plan has read it; import and plan again");
+            Ok(sets.filter(has_changed).map(|name| Objection::new(UNEXPECTED_STATE, text(name))).collect())
+        }
+        Action::RestorePvcs { objects, snapshots } => {
+            let origin = |object: &Value| object["metadata"]["annotations"][RESTORED_FROM].clone();
+            for object in objects {
+                let (name, may_exist) =
+                    (ObjectRef::of(object), leg.has_begun || object["kind"] != "PersistentVolumeClaim");
+                if found(inventory, &name).is_some_and(|live| !may_exist || origin(live) != origin(object)) {
+                    return Err(Error::Stopped(format!(
+                        "{name} exists, and a restore overwrites nothing; restore into another namespace first. Some storage \
+                         keeps snapshots inside their volume: before you delete the PVCs here, set \
+                         `persistentVolumeReclaimPolicy: Retain` on their PVs, until the restore has succeeded"
+                    )));
+                }
+            }
+            for (name, uid) in snapshots {
+                let is_ready =
+                    |live: &Value| text(live, "/metadata/uid") == uid && live["status"]["readyToUse"] == true;
+                if !found(inventory, &snapshot(name)).is_some_and(is_ready) {
+                    return Err(Error::Stopped(format!(
+                        "the VolumeSnapshot {name} is gone or not ready; if the storage still has it, plan with --copy-snapshots"
+                    )));
+                }
+            }
+            Ok(Vec::new())
+        }
+        _ => Ok(Vec::new()),
+    }
+}

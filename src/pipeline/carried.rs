@@ -1,0 +1,230 @@
+//! The values that rendered manifests carry, so that `cpgen apply` can plan from a platform whoever has applied it.
+//!
+//! The ConfigMap `NAME-rendered-values` has what differs from the built-in defaults. No pod mounts it. It leaves out what is
+//! large, changes daily or may be secret: the sections in [`LEFT_OUT`], and each value that it shows as [`WITHHELD`]. A reader
+//! takes those from the values that it is about to apply.
+
+use std::mem::take;
+
+use kube_verdict::source::{Findings, Place, Source};
+use serde_json::{Value, json};
+
+use crate::manifest::json::text;
+use crate::manifest::{CARRIED_VALUES, Object, RELOAD_ANNOTATION};
+use crate::model::component::kafka::INHERITED;
+use crate::model::resolved::looks_secret;
+use crate::model::{NOT_INHERITED, Platform, Values, defaults};
+use crate::values::{Entry, Map, Node, Tree, from_value, layer, parse, write};
+
+const FORMAT: &str = "1";
+const FILE: &str = "values.yaml";
+
+/// The entries of provisioning, and the settings of the user's own templates, which may render Secrets.
+const LEFT_OUT: [&str; 6] = ["topics", "users", "connectors", "schemas", "teams", "extra"];
+const WITHHELD: &str = "(withheld)";
+
+/// A client-side apply copies the ConfigMap into an annotation of at most 256 KiB, with escapes.
+const MOST_BYTES: usize = 120 << 10;
+
+/// Returns the values as JSON, without the entries of provisioning, which can be many.
+pub(super) fn typed(values: &mut Values) -> Value {
+    let Values { topics, users, connectors, schemas, teams, .. } = values;
+    let entries = (take(topics), take(users), take(connectors), take(schemas), take(teams));
+    let typed = json!(values);
+    (values.topics, values.users, values.connectors, values.schemas, values.teams) = entries;
+    typed
+}
+
+/// Returns what a tree sets in the order and the spelling of its [`typed`] form, so that equal values give the same text.
+fn canonical(tree: &Tree, typed: &Value) -> Tree {
+    match (&tree.node, typed) {
+        (Node::Map(map), Value::Object(fields)) => {
+            let keys = fields.keys().filter(|key| map.contains_key(*key));
+            let entry = |key: &String| {
+                let mut value = canonical(&map[key].value, &typed[key]);
+                // In other collections the order counts: the first disk has the metadata.
+                if let (Node::Map(clusters), "clusters") = (&mut value.node, key.as_str()) {
+                    clusters.sort_keys();
+                }
+                (key.clone(), Entry { key: Place::of_default(), value })
+            };
+            let keys = keys.chain(map.keys().filter(|key| !fields.contains_key(*key)));
+            Tree { node: Node::Map(keys.map(entry).collect()), place: Place::of_default() }
+        }
+        (Node::Null, _) | (Node::Scalar { .. }, Value::Bool(_) | Value::Number(_) | Value::String(_)) => {
+            from_value(typed.clone())
+        }
+        _ => tree.clone(),
+    }
+}
+
+/// Returns the ConfigMap. `has_secrets` is true if the user's templates render a Secret, which a patch may fill.
+pub(super) fn config_map(tree: &Tree, typed: &Value, platform: &Platform, has_secrets: bool) -> Object {
+    let mut sections = Map::default();
+    for (key, entry) in entries(tree).filter(|(key, _)| !LEFT_OUT.contains(&key.as_str())) {
+        let Some(mut value) = section_overlay(defaults().get(&[key]), &canonical(&entry.value, &typed[key])) else {
+            continue;
+        };
+        if key == "patches" && has_secrets {
+            value = withheld();
+        }
+        withhold(key, &mut value);
+        sections.insert(key.clone(), Entry { key: entry.key.clone(), value });
+    }
+    let values = write(&Tree { node: Node::Map(sections), place: Place::of_default() }, false);
+    let mut labels = json!(platform.provisioning_index.labels);
+    labels["app.kubernetes.io/name"] = CARRIED_VALUES.into();
+    let mut annotations = json!(platform.provisioning_index.annotations);
+    annotations[RELOAD_ANNOTATION] = "live".into();
+    // Flux's `postBuild` would replace `${...}`.
+    annotations["kustomize.toolkit.fluxcd.io/substitute"] = "disabled".into();
+    let mut data = json!({ "format": FORMAT });
+    if values.len() <= MOST_BYTES {
+        data[FILE] = values.into();
+    }
+    let metadata =
+        json!({ "name": format!("{}-{CARRIED_VALUES}", platform.name), "labels": labels, "annotations": annotations });
+    let value = json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data });
+    Object { template: format!("{CARRIED_VALUES}/configmap.yaml"), value }
+}
+
+/// Returns the complete values in such a ConfigMap, with what it leaves out as `new` has it. The error says why there are none.
+pub(crate) fn open(config_map: &Value, new: &Tree) -> Result<Tree, String> {
+    let name = text(config_map, "/metadata/name");
+    if text(config_map, "/data/format") != FORMAT {
+        return Err(format!("a newer cpgen has rendered ConfigMap {name}"));
+    }
+    let Some(values) = config_map["data"][FILE].as_str() else {
+        return Err(format!("they were too large for ConfigMap {name}"));
+    };
+    let broken = || format!("ConfigMap {name} is broken");
+    let mut carried = parse(&Source::new(format!("ConfigMap {name}"), values)).map_err(|_| broken())?;
+    restore(&mut carried, Some(new));
+    let mut findings = Findings::default();
+    let mut tree = layer(defaults().clone(), carried, &mut findings);
+    crate::renamed::update_keys(&mut tree, &mut findings);
+    let Node::Map(sections) = &mut tree.node else { return Err(broken()) };
+    for section in sections.values_mut().map(|entry| &mut entry.value) {
+        for group in ["pools", "clusters"] {
+            let base = inherited(section, group);
+            for member in members_mut(section, group) {
+                *member = layer(base.clone(), member.clone(), &mut findings);
+            }
+        }
+    }
+    sections.extend(entries(new).filter(|(key, _)| LEFT_OUT.contains(&key.as_str())).map(cloned));
+    if findings.has_errors() { Err(broken()) } else { Ok(tree) }
+}
+
+fn entries(tree: &Tree) -> impl Iterator<Item = (&String, &Entry)> {
+    let map = if let Node::Map(map) = &tree.node { Some(map) } else { None };
+    map.into_iter().flatten()
+}
+
+fn cloned((key, entry): (&String, &Entry)) -> (String, Entry) {
+    (key.clone(), entry.clone())
+}
+
+/// Returns the pools or clusters of a section.
+fn members_mut<'t>(section: &'t mut Tree, group: &str) -> Vec<&'t mut Tree> {
+    let Node::Map(map) = &mut section.node else { return Vec::new() };
+    match map.get_mut(group).map(|entry| &mut entry.value.node) {
+        Some(Node::Map(members)) => members.values_mut().map(|entry| &mut entry.value).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the settings that the pools or clusters of a section start from.
+fn inherited(section: &Tree, group: &str) -> Tree {
+    let is_inherited =
+        |key: &str| if group == "pools" { INHERITED.contains(&key) } else { !NOT_INHERITED.contains(&key) };
+    let has_members = section.get(&[group]).is_some_and(|members| entries(members).next().is_some());
+    let map = entries(section).filter(|(key, _)| has_members && is_inherited(key)).map(cloned).collect();
+    // Any value may be layered over a default.
+    Tree { node: Node::Map(map), place: Place::of_default() }
+}
+
+/// Like [`overlay`]. Pools and clusters keep only what they do not inherit.
+fn section_overlay(default: Option<&Tree>, section: &Tree) -> Option<Tree> {
+    let mut changed = overlay(default, section)?;
+    for group in ["pools", "clusters"] {
+        let base = inherited(section, group);
+        for member in members_mut(&mut changed, group).into_iter().filter(|member| member.node != Node::Null) {
+            *member = overlay(Some(&base), member).unwrap_or_else(|| Tree::empty_map(Place::of_default()));
+        }
+    }
+    Some(changed)
+}
+
+/// Returns the layer that turns `base` into `tree`. `None` if they are equal.
+fn overlay(base: Option<&Tree>, tree: &Tree) -> Option<Tree> {
+    let Some(base) = base else { return (tree.node != Node::Null).then(|| tree.clone()) };
+    let (Node::Map(below), Node::Map(above)) = (&base.node, &tree.node) else {
+        return (!is_same(base, tree)).then(|| tree.clone());
+    };
+    let changed = above.iter().filter_map(|(key, entry)| {
+        let value = overlay(below.get(key).map(|entry| &entry.value), &entry.value)?;
+        Some((key.clone(), Entry { key: entry.key.clone(), value }))
+    });
+    let null = || Entry { key: Place::of_default(), value: Tree { node: Node::Null, place: Place::of_default() } };
+    let removed = below.iter().filter(|(key, entry)| entry.value.node != Node::Null && !above.contains_key(*key));
+    let map: Map = changed.chain(removed.map(|(key, _)| (key.clone(), null()))).collect();
+    (!map.is_empty()).then(|| Tree { node: Node::Map(map), place: tree.place.clone() })
+}
+
+/// Compares without places and quotes.
+fn is_same(left: &Tree, right: &Tree) -> bool {
+    match (&left.node, &right.node) {
+        (Node::Scalar { text: left, .. }, Node::Scalar { text: right, .. }) => left == right,
+        (Node::Null, Node::Null) => true,
+        (Node::List(_), Node::List(_)) => left.to_json() == right.to_json(),
+        _ => false,
+    }
+}
+
+fn withheld() -> Tree {
+    Tree::scalar(WITHHELD, true, Place::of_default())
+}
+
+/// Replaces what looks like a secret, and queries, which can be large and hold passwords. A list goes as a whole.
+fn withhold(key: &str, tree: &mut Tree) {
+    let is_section = matches!(tree.node, Node::Map(_)) && tree.get(&["value"]).is_none();
+    if key == "queries" || !is_section && has_secret(key, tree) {
+        *tree = withheld();
+    } else if let Node::Map(map) = &mut tree.node {
+        // A reference has the name of a Secret, and the name of a key in it.
+        let is_reference = |inner: &str| ["secret", "key"].contains(&inner) && key != "config" && key != "env";
+        let unsure = map.iter_mut().filter(|(inner, _)| !is_reference(inner));
+        unsure.for_each(|(inner, entry)| withhold(inner, &mut entry.value));
+    }
+}
+
+fn has_secret(key: &str, tree: &Tree) -> bool {
+    match &tree.node {
+        Node::Null => false,
+        // `-Dssl.keystore.password=...`
+        Node::Scalar { text, .. } => {
+            looks_secret(key, text) || text.split_once('=').is_some_and(|(name, value)| looks_secret(name, value))
+        }
+        Node::List(items) => items.iter().any(|item| has_secret(key, item)),
+        Node::Map(map) => {
+            // A variable is `KEY: { value: ... }` in values, and `{ name: KEY, value: ... }` in a pod.
+            let name = map.get("name").map(|name| name.value.to_json());
+            let variable = name.as_ref().and_then(Value::as_str).unwrap_or(key);
+            map.iter().any(|(inner, entry)| has_secret(if inner == "value" { variable } else { inner }, &entry.value))
+        }
+    }
+}
+
+/// Replaces each withheld value by the one in `new`, or by null.
+fn restore(tree: &mut Tree, new: Option<&Tree>) {
+    match &mut tree.node {
+        Node::Scalar { text, .. } if text == WITHHELD => {
+            *tree = new.cloned().unwrap_or(Tree { node: Node::Null, place: Place::of_default() });
+        }
+        Node::Map(map) => {
+            map.iter_mut().for_each(|(key, entry)| restore(&mut entry.value, new.and_then(|new| new.get(&[key]))));
+        }
+        _ => {}
+    }
+}

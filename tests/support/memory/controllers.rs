@@ -1,0 +1,199 @@
+//! The controllers of StatefulSets, Deployments, Jobs and PVCs, and what the Jobs do to Kafka.
+//!
+//! A pod with the annotation `crash` never gets ready. A Job ends only while all nodes are ready.
+
+use cpgen::cluster::ObjectRef;
+use serde_json::{Value, json};
+
+use super::{World, checksum, label, text};
+
+const STAGE: &str = "cpgen.dev/stage";
+const REVISION: &str = "controller-revision-hash";
+/// The annotation with the number of replicas while a backup has stopped the pods.
+const STOPPED: &str = "stopped";
+
+fn name(object: &Value) -> &str {
+    text(object, "/metadata/name")
+}
+
+fn replicas(workload: &Value) -> u64 {
+    workload["spec"]["replicas"].as_u64().unwrap_or(1)
+}
+
+fn is_ready(pod: &Value) -> bool {
+    pod["status"]["conditions"][0]["status"] == "True"
+}
+
+fn claims(set: &Value) -> impl Iterator<Item = &Value> {
+    set["spec"]["volumeClaimTemplates"].as_array().into_iter().flatten()
+}
+
+/// Names what a StatefulSet shall be.
+fn goal(set: &Value) -> String {
+    format!("{} x{} {}", name(set), replicas(set), checksum(&set["spec"]["template"]))
+}
+
+impl World {
+    /// Lets the controllers work until nothing changes.
+    pub fn settle(&mut self) {
+        while self.step() {}
+    }
+
+    /// Lets each controller take one step. Returns false if none had anything to do.
+    pub fn step(&mut self) -> bool {
+        let is_active = |name: &&ObjectRef| ["statefulset", "deployment", "job"].contains(&&*name.kind);
+        let (names, before): (Vec<ObjectRef>, _) =
+            (self.objects.keys().filter(is_active).cloned().collect(), self.versions);
+        for name in names {
+            let mut object = self.objects[&name].clone();
+            object["status"] = match &*name.kind {
+                "statefulset" => self.roll(&object),
+                "job" => self.work(&object),
+                _ => {
+                    let count = replicas(&object);
+                    json!({ "replicas": count, "updatedReplicas": count, "availableReplicas": count, "readyReplicas": count })
+                }
+            };
+            object["status"]["observedGeneration"] = object["metadata"]["generation"].clone();
+            self.store(object);
+        }
+        self.versions > before
+    }
+
+    /// Follows a write.
+    pub(super) fn react(&mut self, old: Option<&Value>, new: Option<&Value>) {
+        let Some(object) = new.or(old) else { return };
+        match text(object, "/kind") {
+            "StatefulSet"
+                if old.map(|set| &set["spec"]) != new.map(|set| &set["spec"])
+                    && object["metadata"]["annotations"][STOPPED].is_null() =>
+            {
+                new.into_iter().for_each(|set| self.note(format!("start {}", goal(set))));
+                let is_broker = label(object, "app.kubernetes.io/name") == "kafka";
+                let pods = (new.map_or(0, replicas)..old.map_or(0, replicas))
+                    .map(|ordinal| format!("{}-{ordinal}", name(object)));
+                let full: Vec<String> = pods.filter(|pod| is_broker && !self.drained.contains(pod)).collect();
+                self.violations.extend(full.iter().map(|pod| format!("{pod} stops with its partitions")));
+            }
+            "StatefulSet" if !object["metadata"]["annotations"][STOPPED].is_null() && replicas(object) > 0 => {
+                self.violations.push(format!("{} starts during a backup", name(object)));
+            }
+            "Job" if old.is_none() && !label(object, STAGE).is_empty() => {
+                self.note(format!("start {}", name(object)));
+                self.has_moves |= ["balance", "drain"].contains(&label(object, STAGE));
+            }
+            "PersistentVolumeClaim" if new.is_some() => {
+                let mut claim = object.clone();
+                claim["status"] = json!({ "phase": "Bound", "capacity": claim["spec"]["resources"]["requests"] });
+                self.objects.insert(ObjectRef::of(object), claim);
+            }
+            _ => {}
+        }
+    }
+
+    fn pod(&mut self, owner: &Value, pod_name: &str) -> Value {
+        let template = &owner["spec"]["template"];
+        let mut pod =
+            json!({ "apiVersion": "v1", "kind": "Pod", "metadata": template["metadata"], "spec": { "volumes": [] } });
+        pod["metadata"]["name"] = pod_name.into();
+        pod["metadata"]["labels"][REVISION] = checksum(template).into();
+        pod["metadata"]["ownerReferences"] =
+            json!([{ "kind": owner["kind"], "name": name(owner), "uid": owner["metadata"]["uid"] }]);
+        for claim in claims(owner) {
+            let pvc = format!("{}-{pod_name}", name(claim));
+            if self.get(&format!("persistentvolumeclaim/{pvc}")).is_none() {
+                let metadata = json!({ "name": pvc, "labels": owner["spec"]["selector"]["matchLabels"] });
+                self.store(json!({ "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": claim["spec"] }));
+            }
+            let volume = json!({ "name": name(claim), "persistentVolumeClaim": { "claimName": pvc } });
+            pod["spec"]["volumes"].as_array_mut().unwrap().push(volume);
+        }
+        let crashes = !template["metadata"]["annotations"]["crash"].is_null();
+        let last = json!({ "terminated": { "exitCode": 137, "reason": "OOMKilled" } });
+        let container = json!({ "name": "main", "ready": false, "restartCount": 5, "state": last, "lastState": last });
+        let ready = json!({ "type": "Ready", "status": if crashes { "False" } else { "True" } });
+        pod["status"] = json!({ "phase": "Running", "conditions": [ready], "containerStatuses": Vec::from_iter(crashes.then_some(container)) });
+        pod
+    }
+
+    /// Starts the pods that are missing, or else stops one that is too many or old. Returns the status.
+    fn roll(&mut self, set: &Value) -> Value {
+        let (count, revision) = (replicas(set), checksum(&set["spec"]["template"]));
+        let reference = |ordinal: u64| ObjectRef::new("", "Pod", &format!("{}-{ordinal}", name(set)));
+        let missing: Vec<u64> = (0..count).filter(|ordinal| !self.objects.contains_key(&reference(*ordinal))).collect();
+        for ordinal in &missing {
+            let pod = self.pod(set, &reference(*ordinal).name);
+            self.drained.remove(name(&pod));
+            self.store(pod);
+        }
+        let pods = |world: &World| {
+            (0..10)
+                .filter_map(|ordinal| Some((ordinal, world.objects.get(&reference(ordinal))?.clone())))
+                .collect::<Vec<_>>()
+        };
+        let all = pods(self);
+        let has_claims = |pod: &Value| {
+            claims(set).all(|claim| pod["spec"]["volumes"].to_string().contains(&claim["metadata"]["name"].to_string()))
+        };
+        let is_old = |pod: &Value| {
+            label(pod, REVISION) != revision && has_claims(pod) && set["spec"]["updateStrategy"]["type"] != "OnDelete"
+        };
+        let may_go = |pod: &Value| !is_ready(pod) || all.iter().all(|(_, pod)| is_ready(pod));
+        let next = all.iter().rev().find(|(ordinal, pod)| *ordinal >= count || is_old(pod) && may_go(pod));
+        if let Some((ordinal, _)) = next.filter(|_| missing.is_empty()) {
+            self.objects.remove(&reference(*ordinal));
+            self.versions += 1;
+        }
+        let all = pods(self);
+        let updated = all.iter().filter(|(_, pod)| label(pod, REVISION) == revision).count() as u64;
+        let ready = all.iter().filter(|(_, pod)| is_ready(pod)).count() as u64;
+        if [updated, ready, all.len() as u64] == [count; 3] && set["metadata"]["annotations"][STOPPED].is_null() {
+            self.note(format!("end {}", goal(set)));
+        }
+        json!({ "replicas": all.len(), "updatedReplicas": updated, "availableReplicas": ready, "readyReplicas": ready, "updateRevision": revision })
+    }
+
+    fn is_kafka_up(&self) -> bool {
+        self.of_kind("StatefulSet").all(|set| set["status"]["readyReplicas"].as_u64().unwrap_or(0) >= replicas(set))
+    }
+
+    /// Returns the status of a Job, which takes three steps.
+    fn work(&mut self, job: &Value) -> Value {
+        let (stage, steps) = (label(job, STAGE), job["status"]["steps"].as_u64().unwrap_or(0));
+        if !job["status"]["conditions"].is_null() {
+            return job["status"].clone();
+        }
+        if stage == "backup" && steps != 1 {
+            for mut set in self.of_kind("StatefulSet").cloned().collect::<Vec<_>>() {
+                let count = replicas(&set).to_string();
+                match set["metadata"]["annotations"].as_object_mut().and_then(|all| all.shift_remove(STOPPED)) {
+                    Some(count) => set["spec"]["replicas"] = text(&count, "").parse().unwrap(),
+                    None => {
+                        (set["metadata"]["annotations"][STOPPED], set["spec"]["replicas"]) = (json!(count), json!(0))
+                    }
+                }
+                self.store(set);
+            }
+        }
+        if steps < 2 || stage != "backup" && !self.is_kafka_up() {
+            return json!({ "active": 1, "steps": 2.min(steps + 1) });
+        }
+        if self.failing == Some(stage) {
+            return json!({ "failed": 1, "conditions": [{ "type": "Failed", "status": "True" }] });
+        }
+        if stage == "drain" {
+            let maps = self.of_kind("ConfigMap").filter(|map| label(map, STAGE) == stage);
+            let operation = maps.filter_map(|map| map["data"]["operation.json"].as_str()).next().unwrap_or("{}");
+            let operation: Value = operation.parse().unwrap();
+            for (set, count) in operation["remaining"].as_object().into_iter().flatten() {
+                self.drained.extend((count.as_u64().unwrap()..10).map(|ordinal| format!("{set}-{ordinal}")));
+            }
+        }
+        // A drain leaves its cordons.
+        self.has_moves &= !["balance", "release", "cancel"].contains(&stage);
+        if !stage.is_empty() {
+            self.note(format!("end {}", name(job)));
+        }
+        json!({ "succeeded": 1, "conditions": [{ "type": "Complete", "status": "True" }] })
+    }
+}

@@ -1,0 +1,167 @@
+//! A cluster in memory for `cpgen apply`: an API server ([`server`], [`fields`]), controllers and a little of Kafka
+//! ([`controllers`]). Its clock never waits. `real::applying::model` runs histories here and on a real API server, and compares.
+
+mod controllers;
+pub mod fields;
+mod server;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, MutexGuard};
+use std::time::Duration;
+
+use cpgen::cluster::ObjectRef;
+use cpgen::commands::{Failure, Host, Prepared};
+use serde_json::Value;
+
+pub use server::Manager;
+
+pub const NAMESPACE: &str = "streaming";
+
+/// Everything that outlives a run.
+#[derive(Clone, Default)]
+pub struct World {
+    pub objects: BTreeMap<ObjectRef, Value>,
+    versions: u64,
+    /// The pods of brokers that have no partitions.
+    pub drained: BTreeSet<String>,
+    /// True while Kafka has moves, throttles or cordons of a plan.
+    pub has_moves: bool,
+    /// What has happened, each at its first time. What cpgen starts begins with `start`, and its end with `end`.
+    pub trail: Vec<String>,
+    /// What must never happen, and has.
+    pub violations: Vec<String>,
+    /// The API server refuses manifests with this text.
+    pub refused: Option<&'static str>,
+    /// Jobs with this label `cpgen.dev/stage` fail.
+    pub failing: Option<&'static str>,
+    /// The writes at which runs have ended with [`End::AtNewWrite`].
+    known_writes: BTreeSet<String>,
+}
+
+/// When a run ends early.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub enum End {
+    #[default]
+    Never,
+    /// It is killed after this many changes of objects. An apply of several objects is several changes.
+    AfterWrites(usize),
+    /// It is killed after the first call with a change that no such run has made before, or within it after a StatefulSet.
+    AtNewWrite,
+    /// It is killed after this many calls of `kubectl apply` that are no dry run.
+    AfterApplies(usize),
+    /// The user presses Ctrl-C when it has printed this text.
+    InterruptedAt(&'static str),
+}
+
+/// What a run has done.
+pub struct Outcome {
+    /// `None` if it was killed.
+    pub code: Option<u8>,
+    pub said: String,
+    /// The number of calls, and of changes among them. The Lease does not count as a change.
+    pub calls: usize,
+    pub writes: usize,
+    pub time: Duration,
+}
+
+#[derive(Default)]
+struct State {
+    world: World,
+    end: End,
+    has_new_write: bool,
+    is_dead: bool,
+    said: String,
+    calls: usize,
+    writes: usize,
+    applies: usize,
+    time: Duration,
+}
+
+/// The cluster and the machine of one run.
+struct Memory(Mutex<State>);
+
+impl Memory {
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.0.lock().unwrap()
+    }
+}
+
+impl World {
+    pub fn run(&mut self, command: &Prepared, end: End) -> Outcome {
+        let memory = Memory(Mutex::new(State { world: std::mem::take(self), end, ..State::default() }));
+        let result = command.run(&memory, &memory);
+        let State { world, is_dead, mut said, calls, writes, time, .. } = memory.0.into_inner().unwrap();
+        *self = world;
+        let code = result.unwrap_or_else(|failure| {
+            said.push_str(&match &failure {
+                Failure::Findings(findings) => cpgen::terminal::report(&findings.clone().sorted(), false),
+                Failure::Usage(message) => message.clone(),
+                Failure::Io(error) => error.to_string(),
+            });
+            failure.exit_code()
+        });
+        Outcome { code: (!is_dead).then_some(code), said, calls, writes, time }
+    }
+
+    pub fn get(&self, name: &str) -> Option<&Value> {
+        self.objects.get(&name.parse().unwrap())
+    }
+
+    pub fn of_kind(&self, kind: &str) -> impl Iterator<Item = &Value> {
+        self.objects.values().filter(move |object| object["kind"] == kind)
+    }
+
+    fn note(&mut self, event: String) {
+        if !self.trail.contains(&event) {
+            self.trail.push(event);
+        }
+    }
+}
+
+impl Host for Memory {
+    fn now(&self) -> Duration {
+        self.state().time
+    }
+
+    /// The controllers stand still, so that the next run finds the cluster as the killed one has left it.
+    fn sleep(&self, time: Duration) {
+        self.state().time += time;
+    }
+
+    fn is_interrupted(&self) -> bool {
+        let state = self.state();
+        matches!(state.end, End::InterruptedAt(text) if state.said.contains(text))
+    }
+
+    fn holder(&self) -> String {
+        format!("run {}", self.state().world.versions)
+    }
+
+    fn print(&self, text: &str) {
+        self.state().said.push_str(text);
+    }
+
+    fn has_screen(&self) -> bool {
+        false
+    }
+
+    fn answer(&self) -> Option<String> {
+        None
+    }
+}
+
+pub fn text<'v>(object: &'v Value, pointer: &str) -> &'v str {
+    object.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
+}
+
+pub fn label<'v>(object: &'v Value, key: &str) -> &'v str {
+    object["metadata"]["labels"][key].as_str().unwrap_or_default()
+}
+
+fn checksum(value: &Value) -> String {
+    use std::hash::{DefaultHasher, Hash, Hasher};
+    let mut hasher = DefaultHasher::new();
+    // The hash of a map does not depend on its order.
+    value.hash(&mut hasher);
+    format!("{:08x}", hasher.finish() as u32)
+}

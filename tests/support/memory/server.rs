@@ -1,0 +1,300 @@
+//! The API server, and kubectl in front of it.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use cpgen::cluster::{
+    ApplyMode, Cascade, Error, ErrorKind, Exec, Kubectl, Listing, Logs, ObjectRef, Outline, Patch, Query, Result,
+    Server,
+};
+use serde_json::{Value, json};
+
+use super::fields::{self, Path};
+use super::{End, Memory, NAMESPACE, State, World, checksum, label, text};
+
+const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+
+/// Who writes, and how.
+#[derive(Clone, Copy)]
+pub enum Manager<'a> {
+    ClientSide,
+    ServerSide(&'a str),
+    /// As Helm 3 does: it creates objects, and leaves no annotation.
+    Update(&'a str),
+}
+
+fn error<T>(kind: ErrorKind, name: &ObjectRef, what: &str) -> Result<T> {
+    Err(Error::new(kind, format!("{name} {what}")))
+}
+
+impl World {
+    /// Applies manifests as another program would. Nothing that it does counts as a violation.
+    pub fn apply_all(&mut self, manifests: &[Value], manager: Manager) {
+        let violations = self.violations.clone();
+        for manifest in manifests {
+            let object = self.applied(manifest, manager).unwrap();
+            self.store(object);
+        }
+        self.violations = violations;
+    }
+
+    /// Returns the object after an apply, or why the API server refuses it.
+    fn applied(&self, manifest: &Value, manager: Manager) -> Result<Value> {
+        let name = ObjectRef::of(manifest);
+        let live = self.objects.get(&name).unwrap_or(&Value::Null);
+        let mut manifest = manifest.clone();
+        let mut goes = BTreeSet::new();
+        let (own, operation) = match manager {
+            Manager::ClientSide => ("kubectl-client-side-apply", "Update"),
+            Manager::ServerSide(own) => (own, "Apply"),
+            Manager::Update(own) => (own, "Update"),
+        };
+        if let Manager::ClientSide = manager {
+            let (old, new) = (live["metadata"]["annotations"][LAST_APPLIED].as_str(), manifest.to_string());
+            if old == Some(new.as_str()) && fields::merged("", live, &manifest) == *live {
+                return Ok(live.clone());
+            }
+            goes = old.map(|old| fields::of_manifest(&old.parse().unwrap())).unwrap_or_default();
+            manifest["metadata"]["annotations"][LAST_APPLIED] = new.into();
+        }
+        let wanted = fields::of_manifest(&manifest);
+        let mut object = fields::merged("", live, &manifest);
+        let is_same = |path: &Path| {
+            fields::at(live, path).is_some_and(|old| Some(old) == fields::at(&object, path) || old.is_object())
+        };
+        let mut owned: BTreeSet<Path> =
+            wanted.iter().filter(|path| operation == "Apply" || !is_same(path)).cloned().collect();
+        let mut others = Vec::new();
+        for entry in live["metadata"]["managedFields"].as_array().into_iter().flatten() {
+            let mut paths = fields::of_set(&entry["fieldsV1"]);
+            match entry["manager"] == own && entry["operation"] == operation {
+                true if operation == "Apply" => goes = paths,
+                true => owned.extend(paths),
+                false => {
+                    paths.retain(|path| !wanted.contains(path) || is_same(path));
+                    others.push((entry.clone(), paths));
+                }
+            }
+        }
+        let is_shared = |path: &Path| operation == "Apply" && others.iter().any(|(_, paths)| paths.contains(path));
+        let is_wanted = |path: &Path| wanted.range(path.clone()..).next().is_some_and(|next| next.starts_with(path));
+        goes.iter()
+            .filter(|path| !is_wanted(path) && !is_shared(path))
+            .for_each(|path| fields::remove(&mut object, "", path));
+        others.push((json!({ "manager": own, "operation": operation, "apiVersion": manifest["apiVersion"] }), owned));
+        others.sort_by_key(|(entry, _)| entry["manager"].to_string());
+        let mut entries = Vec::new();
+        for (mut entry, mut paths) in others {
+            paths.retain(|path| goes.is_empty() || fields::at(&object, path).is_some());
+            entry["fieldsV1"] = fields::to_set(&paths);
+            entries.extend((!paths.is_empty()).then_some(entry));
+        }
+        object["metadata"]["managedFields"] = entries.into();
+        self.validate(live, &object).map(|()| object)
+    }
+
+    fn validate(&self, live: &Value, object: &Value) -> Result<()> {
+        let name = ObjectRef::of(object);
+        let immutable: &[&str] = match text(live, "/kind") {
+            "StatefulSet" => &["selector", "serviceName", "volumeClaimTemplates", "podManagementPolicy"],
+            "Job" => &["template"],
+            _ => &[],
+        };
+        match immutable.iter().find(|field| live["spec"][field] != object["spec"][field]) {
+            Some(field) => error(ErrorKind::Invalid, &name, &format!("is invalid: {field} is immutable")),
+            None if ["minAvailable", "maxUnavailable"].iter().all(|field| !object["spec"][field].is_null()) => {
+                error(ErrorKind::Invalid, &name, "is invalid: minAvailable and maxUnavailable cannot be both set")
+            }
+            None if self.refused.is_some_and(|word| object["spec"].to_string().contains(word)) => {
+                error(ErrorKind::Forbidden, &name, "is denied by a policy")
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// Returns false if nothing has changed.
+    pub fn store(&mut self, mut object: Value) -> bool {
+        let name = ObjectRef::of(&object);
+        let old = self.objects.get(&name);
+        if old == Some(&object) {
+            return false;
+        }
+        self.versions += 1;
+        let generation = old.map_or(1, |old| {
+            old["metadata"]["generation"].as_u64().unwrap() + u64::from(old["spec"] != object["spec"])
+        });
+        let metadata = &mut object["metadata"];
+        if metadata["uid"].is_null() {
+            metadata["uid"] = format!("uid-{}", self.versions).into();
+        }
+        (metadata["generation"], metadata["resourceVersion"]) = (generation.into(), self.versions.to_string().into());
+        if metadata["namespace"].is_null() {
+            metadata["namespace"] = NAMESPACE.into();
+        }
+        let old = self.objects.insert(name, object.clone());
+        self.react(old.as_ref(), Some(&object));
+        true
+    }
+
+    /// Returns false if there is no such object.
+    pub fn remove(&mut self, name: &ObjectRef, cascade: Cascade) -> bool {
+        let Some(old) = self.objects.remove(name) else { return false };
+        if cascade == Cascade::Background {
+            self.react(Some(&old), None);
+            self.objects.retain(|_, pod| pod["metadata"]["ownerReferences"][0]["uid"] != old["metadata"]["uid"]);
+        }
+        true
+    }
+}
+
+impl State {
+    /// Fails at once, and for good, if the run has been killed.
+    fn check(&self) -> Result<()> {
+        if self.is_dead { Err(Error::new(ErrorKind::NoKubectl, "killed")) } else { Ok(()) }
+    }
+
+    /// Changes one object, or deletes it, and kills the run if it is time.
+    fn write(&mut self, name: &ObjectRef, object: Option<Value>, cascade: Cascade) -> Result<()> {
+        self.check()?;
+        let content =
+            object.as_ref().map(|object| checksum(&json!([object["spec"], object["data"], object["binaryData"]])));
+        // After the record that ends a plan, the same command would be a new run.
+        let is_last = object.as_ref().is_some_and(|object| object["data"]["stage"] == "")
+            && self.world.objects.get(name).is_some_and(|record| record["data"]["stage"] != "");
+        let has_changed = match object {
+            Some(object) => self.world.store(object),
+            None => self.world.remove(name, cascade),
+        };
+        if has_changed && name.kind != "lease" {
+            self.writes += 1;
+            let write = format!("{name} {content:?}");
+            self.has_new_write =
+                self.end == End::AtNewWrite && !is_last && self.world.known_writes.insert(write) || self.has_new_write;
+            self.is_dead =
+                self.has_new_write && name.kind == "statefulset" || self.end == End::AfterWrites(self.writes);
+            if !self.world.objects.keys().any(|name| name.kind == "lease") {
+                self.world.violations.push(format!("{name} has changed without the lock"));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Memory {
+    fn call<T>(&self, answer: impl FnOnce(&mut State) -> Result<T>) -> Result<T> {
+        let mut state = self.state();
+        state.calls += 1;
+        let result = state.check().and_then(|()| answer(&mut state));
+        state.is_dead |= state.has_new_write;
+        result
+    }
+}
+
+impl Kubectl for Memory {
+    fn server(&self) -> Result<Server> {
+        self.call(|_| Ok(Server { context: Some("memory".to_owned()), version: "v1.34.0".to_owned(), minor: Some(34) }))
+    }
+
+    fn default_namespace(&self) -> Result<String> {
+        self.call(|_| Ok(NAMESPACE.to_owned()))
+    }
+
+    fn served<'k>(&self, kinds: &[&'k str]) -> Result<Vec<&'k str>> {
+        Ok(kinds.to_vec())
+    }
+
+    fn list(&self, query: &Query) -> Result<Listing> {
+        let has_label = |object: &Value, (key, wanted): &(String, Option<String>)| {
+            wanted.as_ref().map_or(!label(object, key).is_empty(), |wanted| label(object, key) == wanted)
+        };
+        self.call(|state| {
+            let of_kinds = state.world.objects.iter().filter(|(name, _)| query.kinds.contains(&name.resource()));
+            let found = of_kinds.filter(|(_, object)| query.labels.iter().all(|wanted| has_label(object, wanted)));
+            Ok(Listing { objects: found.map(|(_, object)| object.clone()).collect(), ..Listing::default() })
+        })
+    }
+
+    fn get(&self, _: &str, names: &[ObjectRef]) -> Result<Vec<Value>> {
+        self.call(|state| Ok(names.iter().filter_map(|name| state.world.objects.get(name).cloned()).collect()))
+    }
+
+    /// Every Secret exists, with the keys that the platforms of the tests read.
+    fn outlines(&self, _: &str, _: &str, names: &[&str]) -> Result<Vec<Outline>> {
+        let keys = ["client", "controller", "internal"].map(str::to_owned);
+        let outline = |name: &&str| Outline { name: (*name).to_owned(), keys: keys.clone().into(), is_default: true };
+        self.call(|_| Ok(names.iter().chain(&["standard"]).map(outline).collect()))
+    }
+
+    fn apply(&self, _: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
+        let manager = if mode.is_server_side { Manager::ServerSide(mode.manager()) } else { Manager::ClientSide };
+        self.call(|state| {
+            let mut result = Ok(());
+            for manifest in objects {
+                match state.world.applied(manifest, manager) {
+                    Ok(_) if mode.is_dry_run => {}
+                    Ok(object) => state.write(&ObjectRef::of(manifest), Some(object), Cascade::Background)?,
+                    Err(refusal) => result = Err(refusal),
+                }
+            }
+            state.applies += usize::from(!mode.is_dry_run && !objects.is_empty());
+            state.is_dead |= state.end == End::AfterApplies(state.applies);
+            result
+        })
+    }
+
+    fn create(&self, _: &str, objects: &[&Value], is_dry_run: bool) -> Result<()> {
+        self.call(|state| {
+            objects.iter().try_for_each(|object| {
+                let name = ObjectRef::of(object);
+                state.world.validate(&Value::Null, object)?;
+                match state.world.objects.contains_key(&name) {
+                    true => error(ErrorKind::Conflict, &name, "exists"),
+                    false if is_dry_run => Ok(()),
+                    false => state.write(&name, Some((*object).clone()), Cascade::Background),
+                }
+            })
+        })
+    }
+
+    fn patch(&self, _: &str, name: &ObjectRef, patch: &Patch) -> Result<()> {
+        self.call(|state| {
+            let Some(mut object) = state.world.objects.get(name).cloned() else {
+                return error(ErrorKind::NotFound, name, "is gone");
+            };
+            match patch {
+                Patch::Merge(patch) => json_patch::merge(&mut object, patch),
+                Patch::Json(patch) => {
+                    if json_patch::patch(
+                        &mut object,
+                        &serde_json::from_value::<json_patch::Patch>(patch.clone()).unwrap(),
+                    )
+                    .is_err()
+                    {
+                        return error(ErrorKind::Invalid, name, "fails a test");
+                    }
+                }
+            }
+            state.write(name, Some(object), Cascade::Background)
+        })
+    }
+
+    fn delete(&self, _: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
+        self.call(|state| names.iter().try_for_each(|name| state.write(name, None, cascade)))
+    }
+
+    fn logs(&self, _: &Logs) -> Result<String> {
+        self.call(|_| Ok(String::new()))
+    }
+
+    fn exec(&self, _: &Exec) -> Result<String> {
+        self.call(|_| Err(Error::new(ErrorKind::Unavailable, "no process runs here")))
+    }
+
+    /// The controllers take one step in each second.
+    fn has_changed(&self, _: &Query, longest: Duration) -> bool {
+        let mut state = self.state();
+        let second = state.time.as_secs();
+        state.time += longest;
+        !state.is_dead && state.time.as_secs() > second && state.world.step()
+    }
+}
