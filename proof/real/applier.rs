@@ -2,7 +2,7 @@
 
 use std::fs::{self, File};
 use std::path::PathBuf;
-use std::process::{Child, Stdio};
+use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
@@ -40,6 +40,23 @@ impl Applier {
 
     pub fn log(&self) -> String {
         fs::read_to_string(&self.log).unwrap_or_default()
+    }
+
+    /// Sends the signal of Ctrl-C.
+    pub fn interrupt(&self) -> Result<()> {
+        ensure!(
+            Command::new("kill").args(["-INT", &self.child.id().to_string()]).status()?.success(),
+            "kill has failed"
+        );
+        Ok(())
+    }
+
+    /// Returns the CPU time of the process and of its children that have ended.
+    pub fn cpu_seconds(&self) -> Result<f64> {
+        let stat = fs::read_to_string(format!("/proc/{}/stat", self.child.id()))?;
+        // utime, stime, cutime and cstime, in hundredths of a second.
+        let ticks = stat.rsplit(") ").next().unwrap_or_default().split(' ').skip(11).take(4);
+        Ok(ticks.map(str::parse::<f64>).sum::<Result<f64, _>>()? / 100.0)
     }
 
     /// Waits until it has printed these texts, in this order.

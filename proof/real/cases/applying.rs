@@ -1,6 +1,7 @@
 //! `cpgen apply` with a real API server and real controllers. Pods are simulated, and Jobs complete at once.
 
 use std::fs;
+use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
 use serde_json::{Value, json};
@@ -22,13 +23,15 @@ const fn case(name: &'static str, when: When, run: fn(&mut Stand) -> Result<Stri
 /// These cases run on simulated nodes.
 pub const CASES: &[Case] = &[
     case("applying::values", When::Newest, values),
-    case("applying::folder", When::Long, folder),
+    case("applying::folder", When::Newest, folder),
+    case("applying::model", When::Newest, super::applying_model::histories),
+    case("applying::waiting", When::LongNewest, waiting),
     case("applying::release", When::Long, release),
     case("applying::comparison", When::Long, comparison),
     case("applying::scale_guard", When::Long, scale_guard),
 ];
 
-fn platform(stand: &mut Stand, namespace: &str, values: &Value) -> Result<Platform> {
+pub(super) fn platform(stand: &mut Stand, namespace: &str, values: &Value) -> Result<Platform> {
     stand.clear()?;
     let platform = of("nodes", namespace, stand, &[]).changed(values);
     platform.make_namespace(&stand.cluster)?;
@@ -66,7 +69,7 @@ fn values(stand: &mut Stand) -> Result<String> {
     let left = sh(
         "k get cm,svc,sa,secret,deploy,netpol,job,cronjob,lease -o name | grep -v -e -kafka -e -kraft -e default -e root-ca | xargs",
     )?;
-    let kept = "configmap/notes configmap/orders-apply configmap/orders-provisioning-index service/orders-connect-debug secret/confluent-license\n";
+    let kept = "configmap/notes configmap/orders-apply configmap/orders-provisioning-index configmap/orders-rendered-values service/orders-connect-debug secret/confluent-license\n";
     ensure!(left == kept, "{left}");
 
     let shorter = bare.with(&["--set-string", "kafka.config.log.retention.hours=1"]);
@@ -133,6 +136,25 @@ fn folder(stand: &mut Stand) -> Result<String> {
     Ok("refused a wrong order, state and second run; resumed after a kill; rolled back; went past the point of no return".to_owned())
 }
 
+/// A run that waits for a stuck pod takes little CPU time, and Ctrl-C frees the lock.
+fn waiting(stand: &mut Stand) -> Result<String> {
+    let bare = platform(stand, "waiting", &json!({}))?;
+    let cluster = &stand.cluster;
+    Applier::of(cluster, &bare, &[])?.ends(0, &[])?;
+    let stuck = bare.changed(&json!({ "kafka": { "resources": { "requests": { "cpu": "500" } } } }));
+    let mut run = Applier::of(cluster, &stuck, &["-v"])?;
+    run.says(&["+ kubectl get --raw", "0/10 nodes"])?;
+    let (before, begin) = (run.cpu_seconds()?, Instant::now());
+    std::thread::sleep(Duration::from_secs(180));
+    let percent = 100.0 * (run.cpu_seconds()? - before) / begin.elapsed().as_secs_f64();
+    let holder = sh(cluster, &bare, "k get lease orders-apply -o jsonpath='{.spec.holderIdentity}'")?;
+    ensure!(holder.contains("(since 20"), "{holder}");
+    run.interrupt()?;
+    run.ends(130, &["interrupted: Kubernetes goes on with statefulset.apps/orders-kafka"])?;
+    ensure!(sh(cluster, &bare, "k get lease -o name")?.is_empty(), "the Lease is left");
+    Ok(format!("waited with {percent:.1} % of a core, kubectl included; Ctrl-C freed the lock"))
+}
+
 /// A platform that the last release has rendered, and kubectl has applied, has no record.
 fn release(stand: &mut Stand) -> Result<String> {
     stand.clear()?;
@@ -187,7 +209,7 @@ fn comparison(stand: &mut Stand) -> Result<String> {
                 &full,
                 "k get all,cm,sa,pdb,netpol -o name | grep -v -e ^pod/ -e ^replicaset -e -kafka -e -kraft -e default -e root-ca | xargs",
             )?;
-            ensure!(left == "configmap/orders-provisioning-index\n", "{left}");
+            ensure!(left == "configmap/orders-provisioning-index configmap/orders-rendered-values\n", "{left}");
         }
     }
     Ok("no false difference after client-side and server-side apply; `kubectl apply --prune` leaves nothing".to_owned())

@@ -3,6 +3,7 @@
 mod admission;
 mod alerting;
 mod applying;
+mod applying_model;
 mod backup;
 mod bitnami;
 mod booting;
