@@ -646,6 +646,8 @@ fn meant(object: &Value) -> Value {
                 }
                 name if name.ends_with(".properties") => json!({"entries": entries(text)}),
                 "brokers" | "quorum" => json!({"lines": text.lines().collect::<Vec<_>>()}),
+                // The carried values leave out defaults and what looks like a secret, so only their form is known.
+                "values.yaml" => json!(cpgen::values::parse(&kube_verdict::source::Source::new(name, text)).is_ok()),
                 "exporter.yaml" => json!({"yaml": serde_yaml::from_str::<Value>(text).expect("the exporter reads it")}),
                 _ => continue,
             };

@@ -134,7 +134,10 @@ fn panels_of_dashboards_fill_every_line() {
 fn monitoring_changes_no_other_object() {
     let objects = |enabled: bool| {
         let clusters = json!({ "clusters": { "extra": {} } });
-        Objects::of(&json!({ "name": "orders", "connect": clusters, "monitoring": { "enabled": enabled } })).0
+        let mut all =
+            Objects::of(&json!({ "name": "orders", "connect": clusters, "monitoring": { "enabled": enabled } })).0;
+        all.retain(|object| object["metadata"]["name"] != "orders-rendered-values");
+        all
     };
     let is_new = |object: &Value| {
         let name = object["metadata"]["name"].as_str().unwrap();

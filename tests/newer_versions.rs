@@ -24,8 +24,9 @@ fn a_newer_kubernetes_is_judged_as_the_newest_with_one_note() {
         let said = format!("{}{}", newer.stderr, newer.stdout);
         assert_eq!((known.code, newer.code, known.stderr.as_str()), (code, code, ""), "{line}: {said}");
         assert_eq!(said.matches(&format!("Kubernetes {next} is judged as {newest}")).count(), 1, "{line}: {said}");
-        // The findings of `lint` are its output.
-        assert!(line.starts_with("lint") || known.stdout == newer.stdout, "{line}");
+        // The findings of `lint` are its output, and the values that manifests carry have the version.
+        let is_same = known.stdout.replace(&newest, &next) == newer.stdout || known.stdout == newer.stdout;
+        assert!(line.starts_with("lint") || is_same, "{line}");
     }
 }
 

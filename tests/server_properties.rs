@@ -194,7 +194,8 @@ fn flux_substitutes_nothing_in_scripts_and_dashboards() {
     let is_protected =
         |object: &Value| object["metadata"]["annotations"]["kustomize.toolkit.fluxcd.io/substitute"] == "disabled";
     assert!(is_protected(objects.get("ConfigMap", "cp-kafka-config")));
-    for object in &objects.0 {
+    // The carried values are the user's text, and always opt out.
+    for object in objects.0.iter().filter(|object| object["metadata"]["name"] != "cp-rendered-values") {
         assert_eq!(is_protected(object), object.to_string().contains("${"), "{}", object["metadata"]["name"]);
     }
 }
