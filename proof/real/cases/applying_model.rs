@@ -107,7 +107,7 @@ fn summary<'v>(objects: impl Iterator<Item = &'v Value>) -> BTreeSet<String> {
 impl Both<'_> {
     fn apply_as(&mut self, manager: &str, objects: &[Value]) -> Result<()> {
         let list = json!({ "apiVersion": "v1", "kind": "List", "items": objects });
-        self.cluster.apply(&list.to_string(), &["--server-side", "--field-manager", manager])?;
+        self.cluster.apply(&list.to_string(), &["--server-side", "--validate=false", "--field-manager", manager])?;
         self.world.apply_all(objects, Manager::ServerSide(manager));
         self.world.settle();
         Ok(())
