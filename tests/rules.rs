@@ -146,3 +146,21 @@ fn words(text: &str) -> impl Iterator<Item = String> + '_ {
         .filter(|word| word.contains('-') || *word == "syntax" || *word == "template" || *word == "usage")
         .map(str::to_owned)
 }
+
+#[test]
+fn each_risk_is_registered_and_explained() {
+    let registry = fs::read_to_string(project("src/change/risks.rs")).unwrap();
+    let (risks, stages) = registry.split_once("(Class::PointOfNoReturn, ").unwrap();
+    let constants = stages.lines().filter(|line| line.starts_with("pub const")).flat_map(words);
+    let registered: BTreeSet<String> = words(risks).chain(constants).collect();
+    let explained: BTreeSet<String> = rules().map(|rule| rule.name.to_owned()).collect();
+    assert!(registered.len() > 50 && registered.is_subset(&explained), "{:?}", registered.difference(&explained));
+
+    let pages = ["crates/kafka-verdict/src/rules/change.md", "src/rules/change.md", "src/rules/apply.md"];
+    let pages = pages.map(|page| fs::read_to_string(project(page)).unwrap()).concat();
+    let names: Vec<&str> = pages.lines().filter_map(|line| line.strip_prefix("### ")).collect();
+    let folder = Folder::with(&[("values.yaml", "name: orders")]);
+    let accepted = format!("{},04-promote,metadata,unstagd", names.join(","));
+    let said = folder.run(&["plan", "change", "values.yaml", "values.yaml", "--accept", &accepted]).stderr;
+    assert!(said.matches("[unknown-risk]").count() == 1 && said.contains("did you mean `unstaged`?"), "{said}");
+}

@@ -1,13 +1,9 @@
-//! The risks that only `cpgen apply` can see. `src/rules/apply.md` explains each.
+//! What `cpgen apply` objects to. The registry has the names of its risks.
 
-pub const ABANDONED_PLAN: &str = "abandoned-plan";
-pub const DELETE_PVC: &str = "delete-pvc";
-pub const FOREIGN_OBJECT: &str = "foreign-object";
-pub const MISSING_REQUIREMENT: &str = "missing-requirement";
-pub const OTHER_OWNER: &str = "other-owner";
-pub const UNCHECKED_REQUIREMENT: &str = "unchecked-requirement";
-pub const UNEXPECTED_STATE: &str = "unexpected-state";
-pub const UNSTAGED: &str = "unstaged";
+pub use crate::change::risks::{
+    ABANDONED_PLAN, DELETE_PVC, FOREIGN_OBJECT, MISSING_REQUIREMENT, OTHER_OWNER, UNCHECKED_REQUIREMENT,
+    UNEXPECTED_STATE, UNSTAGED,
+};
 
 /// The Jobs that values render and that cannot be undone: their label `cpgen.dev/stage`, the name that accepts them, and what
 /// they do. The name is that of the stage which runs the Job in a plan.

@@ -7,6 +7,7 @@ mod mirrors;
 mod permissions;
 mod pruned;
 pub(crate) mod replication;
+pub(crate) mod risks;
 mod schemas;
 mod state;
 mod statements;
@@ -58,19 +59,6 @@ fn is_watcher(object: &Object) -> bool {
     labels["app.kubernetes.io/name"] == COMPONENT.name && labels["app.kubernetes.io/component"] == WATCHER
 }
 
-/// The risks that the stages of `cpgen plan change` can avoid.
-const PLANNABLE: [&str; 9] = [
-    "client-address",
-    "client-login",
-    "fewer-brokers",
-    "log-dirs",
-    "metadata-quorum",
-    "metadata-store",
-    "new-authorizer",
-    "node-roles",
-    "node-security",
-];
-
 /// True if a change of cpgen's Kafka nodes is safer in stages: it has such a risk, another version, more brokers to fill, other
 /// numbers of replicas, or the Job that raises the metadata version.
 pub fn needs_stages(diff: &Diff) -> bool {
@@ -82,7 +70,7 @@ pub fn needs_stages(diff: &Diff) -> bool {
     };
     let is_at_risk = |outcome: &&Outcome| {
         let is_upgraded = outcome.new.is_some() && version(&outcome.old) != version(&outcome.new);
-        is_upgraded || diff.risks.iter().any(|risk| risk.object == outcome.id && PLANNABLE.contains(&risk.rule))
+        is_upgraded || diff.risks.iter().any(|risk| risk.object == outcome.id && risks::is_avoidable(risk.rule))
     };
     !nodes.is_empty() && (nodes.iter().any(is_at_risk) || raises_metadata(diff) || moves_replicas(diff))
 }

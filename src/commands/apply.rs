@@ -12,6 +12,7 @@ use kube_verdict::yaml;
 use super::render::{judged, templates};
 use super::{Failure, Output, exceptions, files, input};
 use crate::apply::{self, Error, Host, LoadedPlan, Options, System, Wish};
+use crate::change::risks::check_accepted;
 use crate::cli::{Apply, Cli, Command};
 use crate::cluster::{Kubectl, Process, Target};
 use crate::emit::directory::listing;
@@ -63,6 +64,7 @@ impl Prepared {
     }
 
     fn new(args: &Apply, output: &mut Output) -> Result<Prepared, Failure> {
+        output.warn(check_accepted(&args.accept));
         let exceptions = exceptions::read(&args.exceptions)?;
         let (wish, templates, words) = match &args.folder {
             Some(path) => {

@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use super::render::{summary, templates, waiting};
 use super::{Failure, Output, exceptions, files, input};
+use crate::change::risks::check_accepted;
 use crate::cli::{Input, Plan, PlanChange, PlanInput};
 use crate::manifest::json::unpacked;
 use crate::plan::{self, Failover, Request, Side, Snapshots, Written, folder};
@@ -47,6 +48,7 @@ pub fn run(args: &Plan, output: &mut Output) -> Result<(), Failure> {
             of_values(&args.plan, output, |side, request| plan::restore(&snapshots, side, request))
         }
         Plan::Takeover(args) => {
+            output.warn(check_accepted(&args.accept));
             let release = super::import::release(&args.objects, args.release.as_ref())?;
             of_values(&args.plan, output, |new, request| {
                 plan::takeover(&release, new, &Request { accepted: &args.accept, ..*request })
@@ -87,6 +89,7 @@ fn change(args: &PlanChange, output: &mut Output) -> Result<(), Failure> {
     if args.old == Path::new("-") && args.new == Path::new("-") {
         return Err(Failure::Usage("standard input can be read once: OLD and NEW cannot both be `-`".to_owned()));
     }
+    output.warn(check_accepted(&args.accept));
     let shared = &args.plan.input;
     let side = |file: &PathBuf| {
         if file.is_dir() {

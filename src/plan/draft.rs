@@ -235,17 +235,7 @@ impl<'a> Draft<'a> {
                     let edge = transition.edge(name, is_last, &handles, self.request.accepted)?;
                     Edge { actions: [before, edge.actions, after].concat(), ..edge }
                 }
-                Actions::Listed(list) => {
-                    let risk = |risk: &kube_verdict::diff::Risk| Risk {
-                        rule: risk.rule.to_owned(),
-                        object: super::of_id(&risk.object).to_string(),
-                        sentence: risk.sentence.clone(),
-                        handled: handles(risk),
-                    };
-                    let (actions, risks) =
-                        (list(name, transition.objects), transition.diff.risks.iter().map(risk).collect());
-                    Edge { folder: name.clone(), actions, restarts: Vec::new(), risks }
-                }
+                Actions::Listed(list) => transition.listed(name, list(name, transition.objects), &handles),
             };
             edge.restarts.extend(restarts);
             edge.risks.extend(risks);

@@ -5,47 +5,11 @@ use kube_verdict::schema::Minor;
 use kube_verdict::source::{Finding, Findings, Source, counted};
 use serde_json::Value;
 
-use super::format::{Edge, Restart, Risk};
+use super::format::{Action, Edge, Restart, Risk};
 use super::{UNPLANNABLE, actions};
 use crate::change::assess;
+use crate::change::risks::is_intended;
 use crate::manifest::{Object, ObjectRef, is_carried_values, reloads};
-
-/// The risks that are the purpose of an edit, so that no order of stages avoids them. A plan names them, and `cpgen apply`
-/// wants each accepted. Any other risk fails the plan, unless its stage declares it.
-const INTENDED: &[&str] = &[
-    "access-stays",
-    "changed-statement",
-    "cleanup-policy",
-    "client-address",
-    "client-login",
-    "connect-identity",
-    "connector-moved",
-    "connector-stays",
-    "creation-only",
-    "entry-removed",
-    "few-replicas",
-    "foreign-grant",
-    "incompatible-schema",
-    "ksql-identity",
-    "ksql-queries",
-    "ksql-state",
-    "leftover-job",
-    "mirror-resumed",
-    "offset-retention",
-    "only-copy",
-    "open-topic",
-    "owned-names",
-    "pruned-in-use",
-    "replication-stays",
-    "schemas-identity",
-    "shorter-retention",
-    "single-copy",
-    "smaller-messages",
-    "spare-replica",
-    "stale-controller",
-    "topic-removed",
-    "unclean-leader",
-];
 
 pub(crate) fn of_id(id: &Id) -> ObjectRef {
     ObjectRef::new(&id.group, &id.kind, &id.name)
@@ -105,15 +69,25 @@ impl<'a> Transition<'a> {
             };
             Restart { workload: one.workload.name.clone(), course: format!("{pods}, {}", one.course) }
         };
-        let risk = |one: &diff::Risk| Risk {
-            rule: one.rule.to_owned(),
-            object: of_id(&one.object).to_string(),
-            sentence: one.sentence.clone(),
-            handled: false,
-        };
         let has_pods = |one: &&diff::Restart| !matches!(&one.pods, Pods::Named(names) if names.is_empty());
         let restarts = self.diff.restarts.iter().chain(&after_orphaning).filter(has_pods).map(restart).collect();
-        Ok(Edge { folder: folder.to_owned(), actions, restarts, risks: self.diff.risks.iter().map(risk).collect() })
+        Ok(Edge { restarts, ..self.listed(folder, actions, &|_| false) })
+    }
+
+    /// Returns the edge with these actions instead of derived ones, and with all its risks.
+    pub(super) fn listed(&self, folder: &str, actions: Vec<Action>, handles: &dyn Fn(&diff::Risk) -> bool) -> Edge {
+        let named = |risk: &diff::Risk| Risk {
+            rule: risk.rule.to_owned(),
+            object: of_id(&risk.object).to_string(),
+            sentence: risk.sentence.clone(),
+            handled: handles(risk),
+        };
+        Edge {
+            folder: folder.to_owned(),
+            actions,
+            restarts: Vec::new(),
+            risks: self.diff.risks.iter().map(named).collect(),
+        }
     }
 
     /// Like [`Transition::unjudged`]. It also fails on a risk that is not handled, intended or accepted.
@@ -125,7 +99,7 @@ impl<'a> Transition<'a> {
         accepted: &[String],
     ) -> Result<Edge, Findings> {
         let mut findings = Findings::default();
-        for risk in self.diff.risks.iter().filter(|risk| !handles(risk) && !INTENDED.contains(&risk.rule)) {
+        for risk in self.diff.risks.iter().filter(|risk| !handles(risk) && !is_intended(risk.rule)) {
             if !accepted.iter().any(|rule| rule == risk.rule) {
                 let fix =
                     format!("{}; there is no safe plan, and `--accept {}` takes the risk", risk.instead, risk.rule);
