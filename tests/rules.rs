@@ -150,7 +150,7 @@ fn words(text: &str) -> impl Iterator<Item = String> + '_ {
 #[test]
 fn each_risk_is_registered_and_explained() {
     let registry = fs::read_to_string(project("src/change/risks.rs")).unwrap();
-    let (risks, stages) = registry.split_once("(Class::PointOfNoReturn, ").unwrap();
+    let (risks, stages) = registry.split_once("Class::PointOfNoReturn,").unwrap();
     let constants = stages.lines().filter(|line| line.starts_with("pub const")).flat_map(words);
     let registered: BTreeSet<String> = words(risks).chain(constants).collect();
     let explained: BTreeSet<String> = rules().map(|rule| rule.name.to_owned()).collect();

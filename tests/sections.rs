@@ -446,6 +446,14 @@ fn security() -> Vec<Case> {
                 == json!({ "name": "own", "kind": "Own", "group": "own.example.com" })
         })
         .with(issued.clone()),
+        of(json!({ "earlierIssuers": { "1": { "name": "own", "kind": "Own", "group": "own.example.com" } } }), |o| {
+            o.get("Certificate", "orders-kafka-tls")["spec"]["issuerRef"]
+                == json!({ "name": "own", "kind": "Own", "group": "own.example.com" })
+        })
+        .with(json!({
+            "security": { "mode": "strict", "issuer": { "name": "ca" }, "caGeneration": 2 },
+            "kafka": { "listeners": { "internal": { "tls": { "secret": "orders-kafka-tls" } } } },
+        })),
         of(json!({ "extraNames": ["10.1.2.3"] }), |o| {
             o.get("Certificate", "orders-kafka-tls")["spec"]["ipAddresses"] == json!(["10.1.2.3"])
         })

@@ -198,7 +198,10 @@ fn properties_in_a_secret_are_kept() {
     assert_eq!(run.code, 0, "{}", run.stderr);
     let rendered = folder.run(&["render"]).stdout;
     assert!(rendered.contains("log.retention.hours=-1") && rendered.contains("StandardAuthorizer"));
-    assert_eq!(first_stage(&folder, &[]).0, [""; 0]);
+    let (risks, job) = first_stage(&folder, &[]);
+    assert_eq!(risks, [""; 0]);
+    // Brokers do not list it while it is unset.
+    assert!(job.to_string().contains(r#"{"allow.everyone.if.no.acl.found":1},"old":"","wanted":""}"#), "{job}");
     assert!(
         folder.read("secrets/mill-jaas.yaml").contains("barley")
             && rendered.contains("mill-kafka-controller.rsm.config.key")

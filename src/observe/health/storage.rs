@@ -137,12 +137,12 @@ pub fn certificates(observation: &Observation, findings: &mut Findings) -> Vec<C
             let fix = "Renew it: with `cpgen secrets --renew`, or where it was issued.";
             Problem::new(kind, name, text).fix(fix).runbook("KafkaServedCertificateExpires")
         };
-        match *days_left < 0 {
-            true => findings.problem(finding("certificate-expired", "the certificate has expired".to_owned())),
-            false => findings.warning(finding(
-                "certificate-expires",
-                format!("the certificate expires within {}", counted(days_left + 1, "day")),
-            )),
+        if *days_left < 0 {
+            findings.problem(finding("certificate-expired", "the certificate has expired".to_owned()));
+        } else {
+            let days = counted(days_left + 1, "day");
+            let expiring = finding("certificate-expires", format!("the certificate expires within {days}"));
+            findings.warning(expiring);
         }
     }
     certificates

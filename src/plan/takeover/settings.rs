@@ -47,6 +47,9 @@ const OF_BROKERS: [(&str, &str); 3] = [
     (DURABILITY, "min.insync.replicas log.flush.interval.messages log.flush.interval.ms"),
 ];
 
+/// Brokers list these properties only if they are set, and hide their values. So they get no default here.
+const OF_AUTHORIZER: [&str; 2] = ["super.users", "allow.everyone.if.no.acl.found"];
+
 /// The properties with which brokers create their own topics. Kafka's defaults need three brokers.
 const OF_INTERNAL_TOPICS: [&str; 3] =
     ["offsets.topic.replication.factor", "transaction.state.log.replication.factor", "transaction.state.log.min.isr"];
@@ -140,9 +143,7 @@ impl Sides<'_> {
             .iter()
             .any(|side| side.get(AUTHORIZER).is_some_and(|class| class.as_deref() != Some("")))
         {
-            all.extend(
-                ["super.users", "allow.everyone.if.no.acl.found"].map(|name| self.setting(SECURITY, [(name, 1)])),
-            );
+            all.extend(OF_AUTHORIZER.map(|name| self.setting(SECURITY, [(name, 1)])));
         }
         if node.roles.is_broker {
             let units =
@@ -200,7 +201,9 @@ impl Sides<'_> {
         let set =
             properties.iter().find_map(|(name, factor)| Some((side.get(name)?.as_deref().unwrap_or(HIDDEN), *factor)));
         let default = || {
-            let (name, factor) = properties.last().filter(|(name, _)| !name.starts_with("listener.name."))?;
+            let (name, factor) = properties
+                .last()
+                .filter(|(name, _)| !name.starts_with("listener.name.") && !OF_AUTHORIZER.contains(&name.as_str()))?;
             Some((find(Server::Broker, self.version, name)?.default?, *factor))
         };
         set.or_else(default).map(|(value, factor)| canonical(value, factor)).unwrap_or_default()
