@@ -278,7 +278,8 @@ fn an_external_server_beside_the_platform_s_own_is_a_warning() {
             let run = cpgen(&["render", "-f", "-"], &values.to_string());
             assert_eq!(run.code, 0, "{key}: {}", run.messages);
             assert_eq!(run.messages.contains("warning[unused-external]"), is_enabled, "{key}: {}", run.messages);
-            assert_eq!(run.text.contains("elsewhere:"), !is_enabled, "{key}");
+            let mut used = run.text.split("\n---\n").filter(|object| !object.contains("-rendered-values\n"));
+            assert_eq!(used.any(|object| object.contains("elsewhere:")), !is_enabled, "{key}");
         }
     }
 }
