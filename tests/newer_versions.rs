@@ -3,6 +3,7 @@
 use kube_verdict::Minor;
 
 use crate::support::binary::Folder;
+use crate::support::platform::without_carried_values;
 
 #[test]
 fn a_newer_kubernetes_is_judged_as_the_newest_with_one_note() {
@@ -25,7 +26,7 @@ fn a_newer_kubernetes_is_judged_as_the_newest_with_one_note() {
         assert_eq!((known.code, newer.code, known.stderr.as_str()), (code, code, ""), "{line}: {said}");
         assert_eq!(said.matches(&format!("Kubernetes {next} is judged as {newest}")).count(), 1, "{line}: {said}");
         // The findings of `lint` are its output, and the values that manifests carry have the version.
-        let is_same = known.stdout.replace(&newest, &next) == newer.stdout || known.stdout == newer.stdout;
+        let is_same = without_carried_values(&known.stdout) == without_carried_values(&newer.stdout);
         assert!(line.starts_with("lint") || is_same, "{line}");
     }
 }

@@ -7,7 +7,7 @@ use cpgen::model::component::COMPONENTS;
 use serde_json::{Value, json};
 
 use crate::support::instance::{ALL, Instance};
-use crate::support::platform::{Objects, at, cpgen, merged, named, profiles, refused};
+use crate::support::platform::{Objects, at, cpgen, merged, named, profiles, refused, without_carried_values};
 
 fn older() -> Value {
     json!({ "name": "orders", "namespace": "shop", "platform": { "version": "7.9.2", "edition": "enterprise" },
@@ -278,8 +278,7 @@ fn an_external_server_beside_the_platform_s_own_is_a_warning() {
             let run = cpgen(&["render", "-f", "-"], &values.to_string());
             assert_eq!(run.code, 0, "{key}: {}", run.messages);
             assert_eq!(run.messages.contains("warning[unused-external]"), is_enabled, "{key}: {}", run.messages);
-            let mut used = run.text.split("\n---\n").filter(|object| !object.contains("-rendered-values\n"));
-            assert_eq!(used.any(|object| object.contains("elsewhere:")), !is_enabled, "{key}");
+            assert_eq!(without_carried_values(&run.text).contains("elsewhere:"), !is_enabled, "{key}");
         }
     }
 }

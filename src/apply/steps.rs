@@ -150,7 +150,7 @@ fn changing<'s>(situation: &Situation<'s>) -> impl Iterator<Item = (ObjectRef, &
     let carried = situation.inventory.carried().map(|live| &live["data"]);
     let named = values_of(situation.leg.wanted()).map(|object| (ObjectRef::of(object), object));
     named.filter(move |(name, object)| {
-        !same.contains(name) && !(is_carried_values(object) && carried == Some(&object["data"]))
+        !(same.contains(name) || is_carried_values(object) && carried == Some(&object["data"]))
     })
 }
 

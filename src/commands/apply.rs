@@ -38,7 +38,8 @@ pub fn run(args: &Apply, output: &mut Output) -> Result<(), Failure> {
     // The user has to see warnings before the question.
     eprint!("{}", std::mem::take(&mut output.messages));
     let host = System::new();
-    if !args.yes && !args.dry_run && !(host.has_screen() && io::stdin().is_terminal()) {
+    let can_ask = host.has_screen() && io::stdin().is_terminal();
+    if !args.yes && !args.dry_run && !can_ask {
         return Err(Failure::Usage("there is no terminal to ask on; pass --yes, or --dry-run".to_owned()));
     }
     let target =

@@ -149,3 +149,8 @@ pub fn merged(under: &Value, over: &Value) -> Value {
 pub fn at(path: &str, value: Value) -> Value {
     path.rsplit('.').fold(value, |inner, key| json!({ key: inner }))
 }
+
+/// Returns rendered text without the ConfigMap that repeats the values.
+pub fn without_carried_values(text: &str) -> String {
+    text.split("\n---\n").filter(|object| !object.contains("-rendered-values\n")).collect()
+}

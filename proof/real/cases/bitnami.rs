@@ -84,7 +84,7 @@ fn in_place(stand: &mut Stand) -> Result<String> {
         .ends(1, &["risk[changed-retention]: offsets.retention.minutes is `20160`", "--accept changed-retention`"])?;
     cluster.shell(&folder, &format!("{} --accept changed-retention", STEPS.lines().last().unwrap_or_default()))?;
     // The run is killed, and the chart's StatefulSet comes back, as after `helm upgrade`. The plan notices that.
-    Applier::start(cluster, &["bitnami/plan"])?.says(&["taking over", "1 of 3 replaced"])?;
+    Applier::start(cluster, &["bitnami/plan"])?.says(&["its pods go on", "1 of 3 replaced"])?;
     cluster.ask(&["delete", "statefulset/mill-kafka-controller", "-n", "shop", "--cascade=orphan"])?;
     cluster.ask(&["apply", "-f", &release])?;
     wait("the old pod", Duration::from_secs(BOOT), || {

@@ -98,7 +98,7 @@ fn second_round<'v>(observation: &Observation, running: &'v [Value]) -> Round<'v
     for pod in candidates().filter(is_unmeasured).filter(|pod| may_be_full(observation, pod)).take(MOST_AT_ONCE) {
         round.enter(pod);
     }
-    let other_node = candidates().filter(|pod| pod::is_kafka_node(pod)).last();
+    let other_node = candidates().rfind(|pod| pod::is_kafka_node(pod));
     if let Some(node) = other_node.filter(|_| observation.settings.known().is_none()) {
         round.enter(node).extend(settings(node, running));
     }

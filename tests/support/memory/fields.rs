@@ -90,10 +90,8 @@ pub fn remove(value: &mut Value, parent: &str, path: &[String]) {
         rest.is_empty() || !was_empty && (*inner == json!({}) || *inner == json!([]))
     };
     match (value, member.strip_prefix("f:")) {
-        (Value::Object(map), Some(name)) if map.contains_key(name) => {
-            if is_gone(&mut map[name]) {
-                map.shift_remove(name);
-            }
+        (Value::Object(map), Some(name)) => {
+            map.retain(|own, inner| own != name || !is_gone(inner));
         }
         (Value::Array(list), None) => {
             list.retain_mut(|item| key(parent, item).as_ref() != Some(member) || !is_gone(item))

@@ -222,7 +222,7 @@ impl Kubectl for Memory {
     fn outlines(&self, _: &str, _: &str, names: &[&str]) -> Result<Vec<Outline>> {
         let keys = ["client", "controller", "internal"].map(str::to_owned);
         let outline = |name: &&str| Outline { name: (*name).to_owned(), keys: keys.clone().into(), is_default: true };
-        self.call(|_| Ok(names.iter().chain(&["standard"]).map(outline).collect()))
+        self.call(|_| Ok(names.iter().chain(&["standard", "fast"]).map(outline).collect()))
     }
 
     fn apply(&self, _: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
