@@ -20,8 +20,10 @@ use crate::real::snapshots::{self, CLASS, Storage};
 use crate::real::stand::Stand;
 
 /// These cases run on real nodes.
-pub const CASES: &[Case] =
-    &[Case { name: "backup::and_restore", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run }];
+pub const CASES: &[Case] = &[
+    Case { name: "backup::and_restore", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run },
+    Case { name: "backup::lost_node", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run: lost_node },
+];
 
 const RECORDS: usize = 5000;
 
@@ -60,8 +62,23 @@ fn delete(cluster: &Cluster, platform: &Platform) -> Result<()> {
 }
 
 /// The node of the Job loses its network while Kafka is down. Another pod starts Kafka, and makes the backup.
-fn cut_off_the_job(cluster: &Cluster, platform: &Platform, backup: &str) -> Result<()> {
+fn lost_node(stand: &mut Stand) -> Result<String> {
+    stand.clear()?;
+    stand.spend();
+    let small = json!({ "kafka": { "replicas": 1 }, "kraft": { "replicas": 1 } });
+    let platform = Platform::of_profile("nodes", "cut-off", &["--kube-version", stand.kube_version()]).changed(&small);
+    snapshots::with(&stand.cluster, |_| cut_off_the_job(&stand.cluster, &platform))?;
+    Ok("another pod has started Kafka, and has made the backup".to_owned())
+}
+
+fn cut_off_the_job(cluster: &Cluster, platform: &Platform) -> Result<()> {
     let (victim, others) = cluster.nodes.split_last().context("no node")?;
+    platform.make_namespace(cluster)?;
+    // Only the Job may run there.
+    cluster.ask(&["cordon", &victim.name])?;
+    Applier::of(cluster, platform, &[])?.ends(0, &[])?;
+    cluster.ask(&["uncordon", &victim.name])?;
+    let backup = &plan(cluster, platform, "backup", &["backup"])?;
     let others: Vec<&str> = others.iter().map(|node| node.name.as_str()).collect();
     cluster.ask(&[&["cordon"], &others[..]].concat())?;
     let applier = Applier::start(cluster, &[backup])?;
@@ -76,7 +93,7 @@ fn cut_off_the_job(cluster: &Cluster, platform: &Platform, backup: &str) -> Resu
     cluster.ask(&is_down)?;
     victim.connect(false)?;
     cluster.ask(&[&["uncordon"], &others[..]].concat())?;
-    let verdict = applier.ends(0, &["has 3 snapshots"]);
+    let verdict = applier.ends(0, &["has 2 snapshots"]);
     victim.connect(true)?;
     verdict.and_then(|_| cluster.wait_for_nodes(cluster.nodes.len()))
 }
@@ -154,7 +171,6 @@ fn back_up_and_restore(
         during.reason
     );
     fs::write(cluster.folder().join("snapshots.yaml"), cluster.ask(&get)?)?;
-    cut_off_the_job(cluster, platform, &backup)?;
 
     let restore = plan(cluster, platform, "restore", &["restore", "snapshots.yaml"])?;
     Applier::start(cluster, &[&restore])?.ends(1, &["a restore overwrites nothing"])?;
