@@ -81,7 +81,7 @@ fn cut_off_the_job(cluster: &Cluster, platform: &Platform) -> Result<()> {
     let backup = &plan(cluster, platform, "backup", &["backup"])?;
     let others: Vec<&str> = others.iter().map(|node| node.name.as_str()).collect();
     cluster.ask(&[&["cordon"], &others[..]].concat())?;
-    let applier = Applier::start(cluster, &[backup])?;
+    let mut applier = Applier::start(cluster, &[backup])?;
     let is_down = [
         "wait",
         "statefulset/orders-kafka",
@@ -93,9 +93,10 @@ fn cut_off_the_job(cluster: &Cluster, platform: &Platform) -> Result<()> {
     cluster.ask(&is_down)?;
     victim.connect(false)?;
     cluster.ask(&[&["uncordon"], &others[..]].concat())?;
-    let verdict = applier.ends(0, &["has 2 snapshots"]);
+    let verdict = applier.says(&["All replicas are in sync again", "has 2 snapshots"]);
+    // Kubernetes calls the Job complete only when its first pod is gone.
     victim.connect(true)?;
-    verdict.and_then(|_| cluster.wait_for_nodes(cluster.nodes.len()))
+    verdict.and_then(|()| applier.ends(0, &[])).map(drop)
 }
 
 /// A restore fails after its first PVC, and its second run is killed. The third one keeps what is there, and creates the rest.
