@@ -23,7 +23,7 @@ const CPGEN: Table = &[
     ("manifest", &["render"]),
     ("check", &["manifest"]),
     ("pipeline", &["values", "renamed", "model", "render", "manifest", "check"]),
-    ("change", &["model"]),
+    ("change", &["values", "model"]),
     ("secrets", &["model"]),
     ("import", &["values", "model", "secrets"]),
     ("overview", &["model", "manifest", "check", "secrets"]),

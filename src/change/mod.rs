@@ -1,6 +1,7 @@
 //! Two platforms become refusals, restarts and risks. The rules here read the state of provisioning; those about Kafka's nodes
 //! are in kafka-verdict.
 
+pub(crate) mod accept;
 mod entries;
 mod leftovers;
 mod mirrors;

@@ -117,6 +117,11 @@ pub fn is_avoidable(name: &str) -> bool {
     matches!(class(name), Some(Class::Avoidable | Class::PartlyAvoidable))
 }
 
+/// True for the name of a stage without a rollback.
+pub fn is_point_of_no_return(name: &str) -> bool {
+    class(name) == Some(Class::PointOfNoReturn)
+}
+
 /// Returns a warning for each word of `--accept` that accepts nothing.
 pub fn check_accepted(words: &[String]) -> Findings {
     let is_known = |word: &&String| {

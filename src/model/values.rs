@@ -83,6 +83,9 @@ pub struct Values {
     pub naming: Naming,
     /// Patches for rendered objects, for fields that have no setting.
     pub patches: Vec<PatchSettings>,
+    /// Risks and points of no return that you have reviewed, each with your reason. `cpgen diff` prints the keys. A key accepts
+    /// one risk, and only in the change that adds it.
+    pub accept: IndexMap<String, String>,
     /// Your own settings for the templates of `--templates`, which see them as `platform.extra`.
     pub extra: IndexMap<String, Value>,
 }
@@ -116,6 +119,7 @@ impl Default for Values {
             monitoring: Monitoring::default(),
             naming: Naming::default(),
             patches: Vec::new(),
+            accept: IndexMap::new(),
             extra: IndexMap::new(),
         }
     }

@@ -12,6 +12,7 @@ use super::format::{Action, Edge, FORMAT, Plan, Risk, Rollback, Stage};
 use super::pins::Pins;
 use super::step::{Actions, Back, Step, Way};
 use super::{Folder, Request, Side, UNPLANNABLE, Written, actions, edit, file_key, only};
+use crate::change::accept;
 use crate::check::Checked;
 use crate::manifest::{Object, is_carried_values, is_same_platform};
 use crate::model::component::operations;
@@ -168,6 +169,8 @@ impl<'a> Draft<'a> {
     /// Adds a stage with these values.
     pub fn push(&mut self, mut step: Step, mut side: Side) -> Result<(), Findings> {
         self.pins.apply(&mut side);
+        // An acceptance is spent once the platform carries it, and a plan can be made anew from any of its stages.
+        side.take(&[accept::SECTION], &self.start.side);
         let state = Rc::new(self.render(&step, side, None)?);
         let before = std::mem::replace(&mut self.now, state.clone());
         if self.style == Style::Change && step.task.is_none() {
