@@ -5,6 +5,7 @@ mod carried;
 mod histories;
 mod lab;
 mod owners;
+mod runner;
 mod second_day;
 
 use std::os::unix::fs::PermissionsExt;

@@ -31,7 +31,7 @@ const CPGEN: Table = &[
     ("plan", &["values", "renamed", "model", "render", "manifest", "check", "pipeline", "change", "emit"]),
     ("cluster", &["manifest"]),
     ("observe", &["model", "manifest", "cluster"]),
-    ("apply", &["model", "manifest", "pipeline", "change", "overview", "plan", "cluster", "observe"]),
+    ("apply", &["model", "render", "manifest", "pipeline", "change", "overview", "plan", "cluster", "observe"]),
     ("cli", &["import", "emit"]),
     (
         "commands",

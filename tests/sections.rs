@@ -554,7 +554,7 @@ fn every_key_has_a_case() {
     let mut missing = BTreeSet::new();
     // The excluded sections have tests of their own, or are refused (see below), or only the user's own templates read them.
     for section in schema["properties"].as_object().unwrap().keys().filter(|key| !components.contains(key.as_str())) {
-        if ["topics", "users", "connectors", "schemas", "mirrors", "teams", "$schema", "extra", "accept"]
+        if ["topics", "users", "connectors", "schemas", "mirrors", "teams", "$schema", "extra", "accept", "gitops"]
             .contains(&section.as_str())
         {
             continue;

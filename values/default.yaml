@@ -2231,6 +2231,12 @@ monitoring:
     # means.
     lag: 99.0
 
+# Changes in stages under Argo CD and Flux.
+gitops:
+  # A Job that runs `cpgen apply` before each sync, so that one merge carries out a change in stages. Unset: the
+  # tool applies every change at once.
+  runner: null
+
 # Names of the rendered objects.
 naming:
   # The naming scheme. Change it only before the first installation: other names create new, empty disks.
@@ -2247,6 +2253,10 @@ naming:
 
 # Patches for rendered objects, for fields that have no setting.
 patches: []
+
+# Risks and points of no return that you have reviewed, each with your reason. `cpgen diff` prints the keys. A
+# key accepts one risk, and only in the change that adds it.
+accept: {}
 
 # Your own settings for the templates of `--templates`, which see them as `platform.extra`.
 extra: {}

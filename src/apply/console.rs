@@ -4,11 +4,13 @@ use std::collections::HashMap;
 use std::fmt::Display;
 use std::time::Duration;
 
+use indexmap::IndexSet;
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 use kube_verdict::source::visible;
 
 use super::risks::Objection;
 use super::{Error, Host, Options, Result};
+use crate::change::accept::Acceptances;
 use crate::observe::rollout::Rollout;
 use crate::plan::visible_lines;
 
@@ -24,8 +26,9 @@ pub struct Console<'a> {
     bars: HashMap<String, ProgressBar>,
     /// The last line of each object, so that plain output repeats nothing.
     said: HashMap<String, String>,
-    /// The names that would have to be accepted.
-    wanted: Vec<String>,
+    acceptances: Acceptances,
+    /// The objections that would have to be accepted.
+    open: Vec<Objection>,
 }
 
 impl<'a> Console<'a> {
@@ -42,7 +45,8 @@ impl<'a> Console<'a> {
             screen,
             bars: HashMap::new(),
             said: HashMap::new(),
-            wanted: Vec::new(),
+            acceptances: Acceptances::default(),
+            open: Vec::new(),
         }
     }
 
@@ -73,13 +77,31 @@ impl<'a> Console<'a> {
         self.accepted.iter().any(|accepted| accepted == name)
     }
 
-    /// Shows objections, and asks about each whose name is not accepted. [`Console::settle`] then stops the run.
+    /// Lets the values accept objections too, also those that have been shown.
+    pub fn follow(&mut self, acceptances: Acceptances) {
+        self.open.retain(|objection| !acceptances.covers(&objection.name, &objection.text));
+        self.acceptances = acceptances;
+    }
+
+    pub fn acceptances(&self) -> &Acceptances {
+        &self.acceptances
+    }
+
+    pub(super) fn open(&self) -> &[Objection] {
+        &self.open
+    }
+
+    /// Shows objections, and asks about each that is not accepted. [`Console::settle`] then stops the run.
     pub fn object(&mut self, objections: impl IntoIterator<Item = Objection>) {
-        for Objection { name, text } in objections {
+        for objection in objections {
+            let Objection { name, text } = &objection;
             self.say(format!("risk[{name}]: {text}"));
-            if !self.is_accepted(&name) && !self.wanted.contains(&name) {
-                let is_accepted = self.asks && self.wanted.is_empty() && self.ask(&format!("Accept {name}?"));
-                if is_accepted { &mut self.accepted } else { &mut self.wanted }.push(name);
+            if self.is_accepted(name) || self.acceptances.covers(name, text) {
+                continue;
+            }
+            match self.asks && self.open.is_empty() && self.ask(&format!("Accept {name}?")) {
+                true => self.accepted.push(objection.name),
+                false => self.open.push(objection),
             }
         }
     }
@@ -87,11 +109,10 @@ impl<'a> Console<'a> {
     /// Fails if an objection has not been accepted.
     pub fn settle(&self) -> Result<()> {
         let verb = if self.is_dry_run { "would stop" } else { "stopped" };
-        match self.wanted.is_empty() {
-            true => Ok(()),
-            false => {
-                Err(Error::Stopped(format!("{verb}; to go on all the same, pass --accept {}", self.wanted.join(","))))
-            }
+        let names: IndexSet<&str> = self.open.iter().map(|objection| objection.name.as_str()).collect();
+        match Vec::from_iter(names).join(",") {
+            names if names.is_empty() => Ok(()),
+            names => Err(Error::Stopped(format!("{verb}; to go on all the same, pass --accept {names}"))),
         }
     }
 

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::fields::{self, LAST_APPLIED, Manifests, is_applied_on_server};
 use crate::cluster::{ApplyMode, ObjectRef};
 use crate::manifest::json::text;
-use crate::manifest::{CHECKSUM_ANNOTATION, Object, drop_marks, is_carried_values};
+use crate::manifest::{CHECKSUM_ANNOTATION, Object, drop_marks, is_carried_values, is_runner};
 use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
 use crate::observe::Observation;
 use crate::plan::{Transition, is_prunable, of_id};
@@ -65,7 +65,7 @@ impl<'o> Inventory<'o> {
         let names: BTreeSet<ObjectRef> = values_of(wanted).map(ObjectRef::of).collect();
         let (mut objects, mut strangers) = (BTreeMap::new(), Vec::new());
         let platform = observation.platform.as_str();
-        for object in &observation.objects {
+        for object in observation.objects.iter().filter(|object| !is_runner(object)) {
             let name = ObjectRef::of(object);
             let has_owner = items(&object["metadata"], "ownerReferences").next().is_some();
             let is_labelled = label(object, PLATFORM_LABEL) == Some(platform) && !has_owner;

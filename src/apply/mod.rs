@@ -15,12 +15,14 @@ mod fields;
 mod host;
 mod inventory;
 mod lease;
+mod packing;
 mod preflight;
 mod record;
 mod requirements;
 pub(crate) mod risks;
 mod route;
 mod run;
+pub(crate) mod runner;
 mod session;
 mod start;
 mod steps;
@@ -41,6 +43,7 @@ pub(crate) use host::System;
 pub(crate) use wish::{Wish, apply};
 
 /// The flags of `cpgen apply`.
+#[derive(Clone)]
 pub(crate) struct Options {
     /// The command line that runs the same plan again, without flags that set values.
     pub command: String,

@@ -120,6 +120,11 @@ pub fn planned(edge: &Edge) -> Vec<Objection> {
 
 /// Returns an objection for each tool that would undo the run.
 pub fn owners(inventory: &Inventory) -> Vec<Objection> {
+    owners_beside(inventory, None)
+}
+
+/// Like [`owners`], without the tool that waits for the run.
+pub fn owners_beside(inventory: &Inventory, waiting: Option<owner::Tool>) -> Vec<Objection> {
     let workloads = inventory.own().filter(|object| ["StatefulSet", "Deployment"].contains(&text(object, "/kind")));
     let objection = |owner| {
         let text = format!(
@@ -128,7 +133,7 @@ pub fn owners(inventory: &Inventory) -> Vec<Objection> {
         );
         Objection::new(OTHER_OWNER, text)
     };
-    owner::of(workloads).into_iter().map(objection).collect()
+    owner::of(workloads).into_iter().filter(|owner| Some(owner.tool) != waiting).map(objection).collect()
 }
 
 /// Returns the objects outside the platform that [`objections`] needs to see.

@@ -17,7 +17,7 @@ use crate::observe::Observation;
 use crate::plan::{Request, Side};
 
 /// The kinds that built-in templates render in a namespace.
-const KINDS: &str = "configmap service serviceaccount deployment.apps statefulset.apps job.batch cronjob.batch \
+pub const KINDS: &str = "configmap service serviceaccount deployment.apps statefulset.apps job.batch cronjob.batch \
                      poddisruptionbudget.policy horizontalpodautoscaler.autoscaling ingress.networking.k8s.io \
                      networkpolicy.networking.k8s.io role.rbac.authorization.k8s.io rolebinding.rbac.authorization.k8s.io \
                      podmonitor.monitoring.coreos.com prometheusrule.monitoring.coreos.com \

@@ -10,6 +10,8 @@
 use std::sync::Arc;
 
 use kube_verdict::diff::Status;
+use kube_verdict::source::{Findings, Severity};
+use serde_json::Value;
 
 use super::inventory::{Inventory, Terms, differences, is_node_set, values_of};
 use super::record::Record;
@@ -63,19 +65,27 @@ pub fn candidates(
 pub fn carried_side(observation: &Observation, new: &Side) -> Result<Side, String> {
     let config_map = super::inventory::carried(&observation.objects)
         .ok_or("an older cpgen has rendered the manifests, which then carried no values")?;
+    side_of(config_map, new)
+}
+
+/// Like [`carried_side`], for one such ConfigMap.
+pub fn side_of(config_map: &Value, new: &Side) -> Result<Side, String> {
     Ok(Side { tree: carried::open(config_map, &new.tree)?, files: Arc::clone(&new.files) })
+}
+
+/// Says why the carried values are no start, if they render with these errors.
+pub fn unrenderable(findings: Findings) -> String {
+    let errors = findings.into_iter().filter(|finding| finding.severity == Severity::Error);
+    let reason = errors.map(|finding| finding.sentence).next().unwrap_or_default();
+    format!(
+        "the values in its manifests do not go with the new topics, users, connectors or schemas ({reason}); apply those \
+         after the rest of the change"
+    )
 }
 
 fn of_manifests(observation: &Observation, terms: &Terms, new: &Side, request: &Request) -> Result<Start, String> {
     let side = carried_side(observation, new)?;
-    let objects = plan::render(&side, request).map_err(|findings| {
-        let errors = findings.into_iter().filter(|finding| finding.severity == kube_verdict::source::Severity::Error);
-        let reason = errors.map(|finding| finding.sentence).next().unwrap_or_default();
-        format!(
-            "the values in its manifests do not go with the new topics, users, connectors or schemas ({reason}); apply those \
-             after the rest of the change"
-        )
-    })?;
+    let objects = plan::render(&side, request).map_err(unrenderable)?;
     let objects = objects.objects().to_vec();
     // Jobs expire, so that an absent one says nothing.
     let lasting: Vec<Object> = objects.iter().filter(|object| stage_of(object).is_none()).cloned().collect();

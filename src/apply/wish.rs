@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::inventory::{Inventory, label, values_of};
+use super::inventory::{Inventory, carried, label, values_of};
 use super::preflight::{self, Situation};
 use super::record::{Progress, State};
 use super::risks::{ABANDONED_PLAN, Objection, UNSTAGED};
@@ -10,7 +10,8 @@ use super::route::{self, Ending, Leg, Route};
 use super::session::{self, Context, Session};
 use super::start::{self, Start};
 use super::steps::moving_jobs;
-use super::{Error, Folders, Host, LoadedPlan, Options, Result};
+use super::{Error, Folders, Host, LoadedPlan, Options, Result, runner};
+use crate::change::accept::Acceptances;
 use crate::change::needs_stages;
 use crate::cluster::{Kubectl, ObjectRef};
 use crate::manifest::{Object, is_same_platform};
@@ -26,6 +27,8 @@ pub(crate) enum Wish {
     Plan(LoadedPlan, Option<usize>),
     /// Rendered objects, at once.
     Manifests(Vec<Object>),
+    /// The commit for which the GitOps runner of this platform has been started.
+    Commit { platform: String, id: String },
 }
 
 const IN_STAGES: &str = "write the stages with `cpgen plan change OLD NEW --output-dir DIR`, and run `cpgen apply DIR`";
@@ -42,6 +45,7 @@ pub(crate) fn apply(
         Wish::Values(_, objects) | Wish::Manifests(objects) => objects,
         Wish::Plan(plan, Some(only)) => plan.objects(&plan.plan.stages[*only].edge.folder),
         Wish::Plan(plan, None) => plan.end(),
+        Wish::Commit { platform, id } => return runner::run(platform, id, options, kubectl, host),
     };
     let platform = match wish {
         Wish::Plan(plan, _) => &plan.plan.platform,
@@ -58,8 +62,8 @@ pub(crate) fn apply(
         match wish {
             Wish::Values(new, objects) => session.bring_to(new, objects, &observation),
             Wish::Plan(plan, only) => session.follow_folder(plan, *only, &observation),
-            Wish::Manifests(_) if options.is_rollback => Err(nothing_to_roll_back()),
-            Wish::Manifests(objects) => {
+            _ if options.is_rollback => Err(nothing_to_roll_back()),
+            _ => {
                 session.object_to_abandoning();
                 session.at_once(objects, None, None, &observation)
             }
@@ -78,28 +82,52 @@ fn nothing_to_roll_back() -> Error {
     Error::Usage("there is nothing to roll back: no plan has led to these values; apply the earlier values".to_owned())
 }
 
-fn loaded(written: Written) -> LoadedPlan {
+pub(super) fn loaded(written: Written) -> LoadedPlan {
     let values = written.folders.iter().map(|(name, folder)| (name.clone(), folder.side.save())).collect();
     let folders = written.folders.into_iter().map(|(name, folder)| (name, folder.checked.objects().to_vec())).collect();
     LoadedPlan { plan: written.plan, folders, values }
 }
 
 impl Session<'_> {
-    /// Observes the platform, shows its health and its owner, and drops what the record has got wrong.
-    fn survey(&mut self, objects: &[Object]) -> Result<Observation> {
+    /// Observes the platform, and drops what the record has got wrong.
+    pub(super) fn look(&mut self, objects: &[Object]) -> Result<Observation> {
         let observation = self.observe(objects, &[])?;
-        let inventory = Inventory::new(&observation, &self.terms, objects);
-        if !self.record.is_current(inventory.carried()) {
+        if !self.record.is_current(carried(&observation.objects)) {
             self.console
                 .say("note: the record of the last run is not used, because other values have been applied since");
             self.record.abandon();
             (self.record.values, self.terms.trusts_labels) = (None, true);
         }
+        Ok(observation)
+    }
+
+    /// Like [`Session::look`]. It also shows the health and the owner of the platform.
+    pub(super) fn survey(&mut self, objects: &[Object]) -> Result<Observation> {
+        let observation = self.look(objects)?;
+        let inventory = Inventory::new(&observation, &self.terms, objects);
         if inventory.has_workloads() {
             self.show_health();
         }
         self.console.object(preflight::owners(&inventory));
         Ok(observation)
+    }
+
+    /// Lets the console follow what `new` accepts, and the values at the start of the change have not.
+    pub(super) fn read_acceptances(&mut self, new: &Side, observation: &Observation) {
+        let origin = self.record.unfinished().and_then(|progress| progress.origin.as_ref()?.open());
+        let start = origin.or_else(|| start::carried_side(observation, new).ok());
+        self.console.follow(Acceptances::new(start.as_ref().map(|start| &start.tree), &new.tree));
+    }
+
+    /// Returns the names of the risks that a plan may have: those of the flags, and those that the values accept.
+    fn accepted(&self) -> Vec<String> {
+        let of_values = self.console.acceptances().names().into_iter();
+        self.request
+            .accepted
+            .iter()
+            .cloned()
+            .chain(of_values.filter(|name| !self.request.accepted.contains(name)))
+            .collect()
     }
 
     fn object_to_abandoning(&mut self) {
@@ -125,12 +153,12 @@ impl Session<'_> {
             plan: plan.plan.id.clone(),
             origin: origin.cloned(),
             target: end.cloned(),
-            accepted: self.request.accepted.to_vec(),
+            accepted: self.accepted(),
             ..Progress::default()
         }
     }
 
-    fn learn(&mut self, plan: &LoadedPlan) {
+    pub(super) fn learn(&mut self, plan: &LoadedPlan) {
         let mut start = values_of(plan.objects(&plan.plan.start)).map(ObjectRef::of);
         // Another program has applied more than the record knows.
         self.terms.trusts_labels |=
@@ -161,8 +189,9 @@ impl Session<'_> {
     }
 
     /// Brings the platform to the values `new`, which render `objects`.
-    fn bring_to(&mut self, new: &Side, objects: &[Object], observation: &Observation) -> Result<()> {
+    pub(super) fn bring_to(&mut self, new: &Side, objects: &[Object], observation: &Observation) -> Result<()> {
         self.wanted = Some(new.clone());
+        self.read_acceptances(new, observation);
         if let Some(result) = self.resume(new, objects) {
             return result;
         }
@@ -216,8 +245,8 @@ impl Session<'_> {
             .filter(|target| **target != new.save())
             .map_or_else(|| Some(new.clone()), Saved::open)?;
         // A further risk that the user accepts may change a Job, and so make it another plan. No way back depends on that.
-        let more = self.request.accepted.iter().filter(|name| !is_rollback && !recorded.accepted.contains(name));
-        let accepted: Vec<String> = recorded.accepted.iter().chain(more).cloned().collect();
+        let more = self.accepted().into_iter().filter(|name| !is_rollback && !recorded.accepted.contains(name));
+        let accepted: Vec<String> = recorded.accepted.iter().cloned().chain(more).collect();
         let request = Request { cleans_up: recorded.cleans_up, accepted: &accepted, ..*self.request };
         let plan = loaded(plan::change(&recorded.origin.as_ref()?.open()?, &target, &request).ok()?);
         let position = plan.plan.position(&recorded.folder).map(|position| (position, recorded.state));
@@ -252,9 +281,10 @@ impl Session<'_> {
         new: &Side,
         observation: &Observation,
     ) -> Result<(LoadedPlan, &'s Start)> {
-        let mut first = None;
+        let (mut first, accepted) = (None, self.accepted());
+        let request = &Request { accepted: &accepted, ..*self.request };
         for start in starts {
-            let planned = plan::change(&start.side, new, self.request).map(|written| (loaded(written), start));
+            let planned = plan::change(&start.side, new, request).map(|written| (loaded(written), start));
             if let Ok((plan, _)) = &planned {
                 let is_surprising = |leg: &Leg| {
                     let inventory = Inventory::new(observation, &self.terms, leg.wanted());

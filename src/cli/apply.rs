@@ -57,6 +57,12 @@ pub struct Apply {
     /// Apply as this field manager, such as `kustomize-controller`. The default is kubectl's own name.
     #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
     pub field_manager: Option<String>,
+    /// Be the GitOps runner of this platform, which finds its values in the cluster.
+    #[arg(long, hide = true, value_name = "NAME", requires = "runner_id", conflicts_with_all = ["folder", "files", "accept", "dry_run", "rollback"])]
+    pub(crate) runner: Option<String>,
+    /// The id of the values for which the runner has been started.
+    #[arg(long, hide = true, value_name = "ID", requires = "runner")]
+    pub(crate) runner_id: Option<String>,
     /// Print each call of kubectl.
     #[arg(short, long)]
     pub verbose: bool,

@@ -17,6 +17,7 @@ use serde_json::Value;
 pub use crate::manifest::ObjectRef;
 pub use error::{Error, ErrorKind};
 pub use process::{Process, Target};
+pub(crate) use request::plural;
 pub use request::{ApplyMode, Cascade, Exec, Logs, Patch, Query};
 
 /// The result of a call.

@@ -118,7 +118,7 @@ pub struct Exec<'a> {
 }
 
 /// Returns the name of a kind in URLs and in errors of the API server: `networkpolicies` for `networkpolicy.networking.k8s.io`.
-pub(super) fn plural(kind: &str) -> String {
+pub(crate) fn plural(kind: &str) -> String {
     let singular = kind.split('.').next().unwrap_or(kind);
     match singular.strip_suffix('y').filter(|stem| !stem.ends_with(['a', 'e', 'o', 'u'])) {
         Some(stem) => format!("{stem}ies"),

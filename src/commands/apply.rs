@@ -16,7 +16,7 @@ use crate::change::risks::check_accepted;
 use crate::cli::{Apply, Cli, Command};
 use crate::cluster::{Kubectl, Process, Target};
 use crate::emit::directory::listing;
-use crate::manifest::{Object, rank};
+use crate::manifest::{Object, is_runner, rank};
 use crate::plan::{Request, folder};
 use crate::render::Templates;
 
@@ -67,12 +67,13 @@ impl Prepared {
     fn new(args: &Apply, output: &mut Output) -> Result<Prepared, Failure> {
         output.warn(check_accepted(&args.accept));
         let exceptions = exceptions::read(&args.exceptions)?;
-        let (wish, templates, words) = match &args.folder {
-            Some(path) => {
+        let (wish, templates, words) = match (&args.folder, args.runner.clone().zip(args.runner_id.clone())) {
+            (_, Some((platform, id))) => (Wish::Commit { platform, id }, Templates::default(), String::new()),
+            (Some(path), _) => {
                 let (wish, root) = of_folder(path)?;
                 (wish, Templates::default(), shell_word(root.display()))
             }
-            None => {
+            (None, _) => {
                 let input = input::require(&args.input, output)?;
                 let templates = templates(&args.templates, &input)?;
                 let mut findings = Findings::default();
@@ -180,7 +181,7 @@ fn objects(folder: &Path) -> Result<Vec<Object>, Failure> {
         let all = yaml::read(&source)?
             .into_iter()
             .map(|document| Object { template: template.clone(), value: document.value });
-        objects.extend(all.filter(|object| object.kind() != "Kustomization"));
+        objects.extend(all.filter(|object| object.kind() != "Kustomization" && !is_runner(&object.value)));
     }
     objects.sort_by_cached_key(rank);
     Ok(objects)

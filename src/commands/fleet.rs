@@ -7,7 +7,7 @@ use kube_verdict::source::{Finding, Findings, counted};
 use kube_verdict::verdict::Exceptions;
 use rayon::prelude::*;
 
-use super::render::{judged, summary, waiting, with_kustomization};
+use super::render::{judged, summary, waiting, with_kustomization, with_runner};
 use super::{Failure, Output, exceptions, input};
 use crate::cli::{Input, Render};
 use crate::emit::{Fleet, Spool};
@@ -85,7 +85,7 @@ fn prepare(
     let mut findings = Findings::default();
     let tree = input::tree(&one, &mut findings)?;
     let (platform, checked) = judged(&tree, &one, templates, exceptions, &mut findings)?;
-    let checked = with_kustomization(checked, args)?;
+    let checked = with_kustomization(with_runner(checked, &platform, &one, templates)?, &platform, args)?;
     Ok(Prepared { identity: (platform.name, platform.namespace), checked, findings })
 }
 

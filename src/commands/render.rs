@@ -6,11 +6,12 @@ use rayon::ThreadPoolBuilder;
 
 use super::input::{self, wrong_flag};
 use super::{Failure, Output, exceptions, fleet};
-use crate::check::Checked;
+use crate::apply::runner;
+use crate::check::{Checked, check};
 use crate::cli::{Format, Input, Render};
 use crate::emit;
-use crate::manifest::prepare_script;
-use crate::model::{Platform, Values};
+use crate::manifest::{Manifests, prepare_script};
+use crate::model::{Platform, RUNNER, SyncTool, Values};
 use crate::pipeline;
 use crate::render::{self, Templates};
 use crate::values::{Tree, nearest};
@@ -39,7 +40,8 @@ pub fn run(args: &Render, output: &mut Output) -> Result<(), Failure> {
     let input = input::or_defaults(&args.input, output);
     let tree = input::tree(&input, &mut findings)?;
     let (platform, checked) = judged(&tree, &input, &templates, &exceptions::read(&args.exceptions)?, &mut findings)?;
-    let checked = with_kustomization(only(checked, &args.show_only)?, args)?;
+    let checked = with_runner(checked, &platform, &input, &templates)?;
+    let checked = with_kustomization(only(checked, &args.show_only)?, &platform, args)?;
     output.warn(findings);
     if let Some(folder) = &args.output_dir {
         let written = emit::directory(&checked, folder, args.prune, waiting)?;
@@ -76,8 +78,31 @@ pub fn judged(
     pipeline::build(tree, load, templates, exceptions, findings)
 }
 
-/// Adds the `kustomization.yaml` if the user asked for it.
-pub fn with_kustomization(checked: Checked, args: &Render) -> Result<Checked, Failure> {
+/// Adds the objects of `gitops.runner`.
+pub fn with_runner(
+    checked: Checked,
+    platform: &Platform,
+    input: &Input,
+    templates: &Templates,
+) -> Result<Checked, Failure> {
+    if platform.runner.is_none() {
+        return Ok(checked);
+    }
+    // Its warnings have been reported.
+    let side = input::side(input, &mut Findings::default())?;
+    let mut manifests = Manifests::default();
+    runner::objects(platform, &side, templates)?.into_iter().for_each(|object| manifests.push(object));
+    let (own, findings) = check(manifests, platform.kubernetes_minor);
+    Ok(own.ok_or(findings)?.objects().iter().cloned().fold(checked, Checked::with))
+}
+
+/// Adds the `kustomization.yaml` if the user asked for it. A folder with a runner for Flux always has two, because Flux would
+/// otherwise apply the runner with the platform.
+pub fn with_kustomization(checked: Checked, platform: &Platform, args: &Render) -> Result<Checked, Failure> {
+    let is_for_flux = platform.runner.as_ref().is_some_and(|runner| runner.tool == SyncTool::Flux);
+    if is_for_flux && args.output_dir.is_some() {
+        return Ok(emit::kustomizations_apart(&checked, RUNNER)?.into_iter().fold(checked, Checked::with));
+    }
     if !args.kustomization {
         return Ok(checked);
     }

@@ -10,6 +10,7 @@ mod stream;
 pub use directory::{DirectoryError, Fleet, Spool, Written, directory, paths};
 pub use json::json;
 pub use kustomization::kustomization;
+pub(crate) use kustomization::kustomizations_apart;
 pub use name::name;
 pub use stream::stream;
 

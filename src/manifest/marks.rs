@@ -35,6 +35,12 @@ pub(crate) fn is_carried_values(object: &Value) -> bool {
         && labels["app.kubernetes.io/part-of"] == "confluent-platform"
 }
 
+/// True for the objects of the GitOps runner. They have the label of the platform, but no plan applies or prunes them.
+pub(crate) fn is_runner(object: &Value) -> bool {
+    let labels = &object["metadata"]["labels"];
+    labels["app.kubernetes.io/name"] == "runner" && labels["app.kubernetes.io/part-of"] == "confluent-platform"
+}
+
 /// True if two lists have the same objects, whichever values they were rendered from.
 pub(crate) fn is_same_platform(left: &[Object], right: &[Object]) -> bool {
     let is_compared = |object: &&Object| !is_carried_values(&object.value);

@@ -16,7 +16,10 @@ mod script;
 pub use checksum::{CHECKSUM_ANNOTATION, RELOAD_ANNOTATION, reloads, stamp};
 pub use labels::{label, labels_at, selects};
 pub use manifests::Manifests;
-pub(crate) use marks::{CARRIED_VALUES, drop_marks, is_carried_values, is_mark, is_same_platform, keep_marks};
+pub(crate) use marks::{
+    CARRIED_VALUES, drop_marks, is_carried_values, is_mark, is_runner, is_same_platform, keep_marks,
+};
+pub(crate) use namespace::is_cluster_wide;
 pub use namespace::place;
 pub use object::Object;
 pub(crate) use order::rank;

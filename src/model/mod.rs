@@ -3,6 +3,7 @@
 
 pub mod component;
 pub(crate) mod external;
+mod gitops;
 pub mod mirror;
 mod monitoring;
 mod nodes;
@@ -19,6 +20,7 @@ pub(crate) mod task;
 mod values;
 mod wiring;
 
+pub use gitops::{Gitops, Runner, SyncTool};
 pub use platform::{PlacedPatch, Platform, resolve};
 pub use section::*;
 pub use shared_defaults::{NOT_INHERITED, apply_shared_defaults};
@@ -27,4 +29,5 @@ pub use wiring::cluster_id;
 
 pub use crate::moved::in_model::*;
 
+pub(crate) use gitops::{RUNNER, ResolvedRunner};
 pub(crate) use platform::resolve_planned;

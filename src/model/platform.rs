@@ -6,6 +6,7 @@ use serde::{Serialize, Serializer};
 use super::component::kraft::{Kraft, Quorum};
 use super::component::zookeeper::Zookeeper;
 use super::component::{COMPONENTS, mirroring, operations};
+use super::gitops::{self, ResolvedRunner};
 use super::part::version::{NEWER_KUBERNETES, newer_kubernetes};
 use super::resolved::{Cluster, Context, Instance, License, TemplateObject, check_naming, check_reference, protect};
 use super::section::*;
@@ -61,6 +62,9 @@ pub struct Platform {
     /// The list of current provisioning Jobs. Every platform has it, so that leftover Jobs learn that they are.
     #[serde(skip)]
     pub provisioning_index: TemplateObject,
+    /// What `gitops.runner` asks for.
+    #[serde(skip)]
+    pub(crate) runner: Option<ResolvedRunner>,
     /// The user's patches for rendered objects.
     #[serde(skip)]
     pub patches: Vec<PlacedPatch>,
@@ -160,6 +164,7 @@ pub(crate) fn resolve_planned(
         provisioning_index: super::component::provisioning::index(&context, &instances),
         cert_manager: security::cert_manager(&context, &certificates),
         certificates,
+        runner: gitops::resolve(&context),
         cluster: context.facts.cluster,
         instances,
         monitoring,

@@ -16,6 +16,7 @@ use super::component::provisioning::{Connector, Loaded, Provisioning, Schema, Te
 use super::component::rest_proxy::RestProxy;
 use super::component::schema_registry::SchemaRegistry;
 use super::component::zookeeper::Zookeeper;
+use super::gitops::Gitops;
 use super::mirror::Mirror;
 use super::part::format::{self, Namespace, PlatformName};
 use super::part::{image, plugin, quantity, version};
@@ -79,6 +80,8 @@ pub struct Values {
     pub provisioning: Provisioning,
     /// Objects for the Prometheus Operator and for Grafana. They restart no pods.
     pub monitoring: Monitoring,
+    /// Changes in stages under Argo CD and Flux.
+    pub gitops: Gitops,
     /// Names of the rendered objects.
     pub naming: Naming,
     /// Patches for rendered objects, for fields that have no setting.
@@ -117,6 +120,7 @@ impl Default for Values {
             teams: IndexMap::new(),
             provisioning: Provisioning::default(),
             monitoring: Monitoring::default(),
+            gitops: Gitops::default(),
             naming: Naming::default(),
             patches: Vec::new(),
             accept: IndexMap::new(),
@@ -197,6 +201,7 @@ pub const FORMATS: Formats = formats! {
     image::Repository: repository,
     image::Tag: tag,
     image::Digest: digest,
+    image::ImageReference: image_reference,
     plugin::Url: url,
     plugin::Coordinates: coordinates,
     plugin::Checksum: checksum,

@@ -116,6 +116,13 @@ pub(crate) fn open(config_map: &Value, new: &Tree) -> Result<Tree, String> {
     if findings.has_errors() { Err(broken()) } else { Ok(tree) }
 }
 
+/// Returns the values in such a ConfigMap that shape the platform. `None` if it has none.
+pub(crate) fn shape(config_map: &Value) -> Option<Value> {
+    let mut values = parse(&Source::new(FILE, config_map["data"][FILE].as_str()?)).ok()?.to_json();
+    values.as_object_mut()?.retain(|key, _| !["accept", "gitops"].contains(&key.as_str()));
+    Some(values)
+}
+
 fn entries(tree: &Tree) -> impl Iterator<Item = (&String, &Entry)> {
     let map = if let Node::Map(map) = &tree.node { Some(map) } else { None };
     map.into_iter().flatten()

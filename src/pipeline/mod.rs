@@ -11,7 +11,7 @@ use kube_verdict::verdict::Exceptions;
 use serde_json::Value;
 
 use crate::check::{Checked, check, check_beside};
-use crate::manifest::{Manifests, Patch, label, patch, place, sort, stamp};
+use crate::manifest::{Manifests, Patch, is_cluster_wide, label, patch, place, sort, stamp};
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::model::task::Planned;
 use crate::model::{FORMATS, PlacedPatch, Platform, Values, resolve_planned};
@@ -115,6 +115,9 @@ fn objects(platform: &Platform, values: Option<(&Tree, &Value)>, templates: &Tem
     let broken = patch::apply(&mut manifests, &patches(platform));
     if broken.has_errors() {
         return Err(broken);
+    }
+    if templates.is_within_namespace {
+        manifests.retain(|object| !is_cluster_wide(object, platform.kubernetes_minor));
     }
     label(&mut manifests, PLATFORM_LABEL, &platform.name);
     stamp(&mut manifests);

@@ -133,6 +133,13 @@ impl Plan {
         position.checked_sub(1).and_then(|earlier| self.stages.get(earlier)).map_or(&self.start, |one| &one.edge.folder)
     }
 
+    /// False if applying the new manifests at once does all that the plan does.
+    pub fn has_stages(&self) -> bool {
+        let is_plain =
+            |action: &Action| matches!(action, Action::Apply { .. } | Action::Prune { .. } | Action::Wait { .. });
+        self.stages.len() > 1 || !self.stages.iter().flat_map(|stage| &stage.edge.actions).all(is_plain)
+    }
+
     /// Iterates over the edges of stages and rollbacks.
     pub fn edges(&self) -> impl Iterator<Item = &Edge> {
         self.stages.iter().flat_map(|stage| std::iter::once(&stage.edge).chain(stage.rollback.edges()))

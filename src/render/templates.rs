@@ -44,6 +44,8 @@ static BUILT_IN: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
 #[derive(Clone, Debug, Default)]
 pub struct Templates {
     user: BTreeMap<String, String>,
+    /// True if a render leaves out the objects that belong to the whole cluster.
+    pub(crate) is_within_namespace: bool,
 }
 
 /// The error if a template folder cannot be read.
@@ -62,7 +64,17 @@ impl Templates {
         let mut user = BTreeMap::new();
         let reach = Reach::new(folder, allowed).map_err(|cause| TemplateError { path: folder.to_path_buf(), cause })?;
         read(folder, "", &reach, &mut user)?;
-        Ok(Templates { user })
+        Ok(Templates { user, is_within_namespace: false })
+    }
+
+    /// Returns the templates with these files of the user, for a run that has no cluster-wide right.
+    pub(crate) fn within_namespace(user: BTreeMap<String, String>) -> Templates {
+        Templates { user, is_within_namespace: true }
+    }
+
+    /// Returns the user's files, by their path.
+    pub(crate) fn of_user(&self) -> &BTreeMap<String, String> {
+        &self.user
     }
 
     /// True if the user has no files of their own.

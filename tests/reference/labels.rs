@@ -87,6 +87,23 @@ const ANNOTATIONS: &[Entry] = &[
     ["cpgen.dev/restored-from", "what a restore creates", "The uid of the VolumeSnapshot in the backup."],
     ["cpgen.dev/heartbeat", "the Lease of `cpgen apply`", "It changes with each renewal."],
     [
+        "cpgen.dev/runner-id",
+        "the Job `NAME-runner-plan` of the [runner](../gitops-runner.md)",
+        "The id of the commit's values.",
+    ],
+    ["cpgen.dev/reason", "the same", "Why the runner has stopped."],
+    ["cpgen.dev/log", "the same", "The last 100 KiB of its log."],
+    [
+        "argocd.argoproj.io/sync-wave",
+        "the `PreSync` hooks of the runner",
+        "`0` for its Job, and `-1` for what that needs.",
+    ],
+    [
+        "argocd.argoproj.io/sync-options",
+        "the ConfigMap of the runner",
+        "`ServerSideApply=true`, because it can be large.",
+    ],
+    [
         "prometheus.io/scrape",
         "pods with metrics",
         "`true`, for a Prometheus [without the operator](../monitoring.md#without-the-operator).",

@@ -127,3 +127,21 @@ pub fn digest(text: &str) -> Result<(), FormatError> {
         fix: "write `sha256:` and 64 of 0-9 and a-f, as `docker inspect` shows it".into(),
     })
 }
+
+/// An image with its tag or digest: `registry.example.com/cpgen:0.2.0-runner`.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+pub struct ImageReference(pub String);
+
+/// Checks an [`ImageReference`].
+pub(crate) fn image_reference(text: &str) -> Result<(), FormatError> {
+    let (named, hash) = text.split_once('@').unwrap_or((text, ""));
+    let (name, version) = named.rsplit_once(':').filter(|(_, version)| !version.contains('/')).unwrap_or((named, ""));
+    let is_pinned = !name.is_empty() && !(version.is_empty() && hash.is_empty()) && !text.ends_with([':', '@']);
+    if is_pinned && repository(name).and(tag(version)).and(digest(hash)).is_ok() {
+        return Ok(());
+    }
+    Err(FormatError {
+        sentence: format!("`{}` is not an image with a tag or a digest", excerpt(text)),
+        fix: "write it without a scheme: `registry.example.com/cpgen:0.2.0-runner`".into(),
+    })
+}

@@ -5,6 +5,7 @@
 pub mod clients;
 pub mod kafka;
 pub mod quorum;
+pub mod runner;
 pub mod storage;
 pub mod workloads;
 
@@ -214,6 +215,7 @@ pub fn diagnose(observation: &Observation) -> Health {
     let queries = clients::queries(observation, &mut findings);
     let mirrors = clients::mirrors(observation, &mut findings);
     let (stage, lock) = progress(observation, &mut findings);
+    runner::explain(observation, &mut findings);
     findings.problems.sort_by_key(|problem| problem.kind == workloads::WAITING);
     let verdict = match (findings.problems.is_empty(), findings.unknown.is_empty()) {
         (false, _) => Verdict::Unhealthy,

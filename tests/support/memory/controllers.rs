@@ -163,6 +163,10 @@ impl World {
         if !job["status"]["conditions"].is_null() {
             return job["status"].clone();
         }
+        if job["spec"]["parallelism"] == 0 {
+            let failure = json!({ "conditions": [{ "type": "Failed", "status": "True" }] });
+            return if job["spec"]["activeDeadlineSeconds"].is_null() { json!({}) } else { failure };
+        }
         if stage == "backup" && steps != 1 {
             for mut set in self.of_kind("StatefulSet").cloned().collect::<Vec<_>>() {
                 let count = replicas(&set).to_string();

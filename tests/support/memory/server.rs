@@ -172,7 +172,8 @@ impl State {
                 self.end == End::AtNewWrite && !is_last && self.world.known_writes.insert(write) || self.has_new_write;
             self.is_dead =
                 self.has_new_write && name.kind == "statefulset" || self.end == End::AfterWrites(self.writes);
-            if !self.world.objects.keys().any(|name| name.kind == "lease") {
+            // The Job by which Argo CD sees a plan is no part of the platform.
+            if !self.world.objects.keys().any(|name| name.kind == "lease") && !name.name.ends_with("-runner-plan") {
                 self.world.violations.push(format!("{name} has changed without the lock"));
             }
         }

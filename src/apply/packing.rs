@@ -1,0 +1,20 @@
+//! Compressed JSON for the `binaryData` of a ConfigMap.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use miniz_oxide::deflate::compress_to_vec;
+use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+const MOST_UNPACKED: usize = 1 << 30;
+
+pub fn pack(content: &impl Serialize) -> String {
+    STANDARD.encode(compress_to_vec(&serde_json::to_vec(content).unwrap_or_default(), 3))
+}
+
+/// `None` if the text is broken.
+pub fn unpack<T: DeserializeOwned>(packed: &str) -> Option<T> {
+    let json = decompress_to_vec_with_limit(&STANDARD.decode(packed).ok()?, MOST_UNPACKED).ok()?;
+    serde_json::from_slice(&json).ok()
+}

@@ -1,0 +1,99 @@
+//! The section `gitops`, and the pod of the runner.
+
+use indexmap::IndexMap;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use super::part::image::ImageReference;
+use super::resolved::{Context, platform_labels};
+use super::section::Mesh;
+
+/// Settings for Argo CD and Flux.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct Gitops {
+    /// A Job that runs `cpgen apply` before each sync, so that one merge carries out a change in stages. Unset: the tool
+    /// applies every change at once.
+    pub runner: Option<Runner>,
+}
+
+/// The Job that carries out stages before a sync. Its pod has the placement, resources and security contexts of `provisioning`.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct Runner {
+    /// The tool that applies the manifests.
+    pub tool: SyncTool,
+    /// An image with kubectl and the version of cpgen that renders: `registry.example.com/cpgen:0.2.0-runner`.
+    pub image: ImageReference,
+}
+
+/// A tool that applies manifests from Git.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum SyncTool {
+    /// Argo CD. The runner is a `PreSync` hook.
+    Argocd,
+    /// Flux. The folder `runner` needs a Kustomization of its own, on which that of the platform depends.
+    Flux,
+}
+
+/// What the values say about the objects of the runner.
+#[derive(Clone, Debug)]
+pub(crate) struct ResolvedRunner {
+    pub tool: SyncTool,
+    pub labels: IndexMap<String, String>,
+    pub annotations: IndexMap<String, String>,
+    /// The pod template, without the service account and the arguments.
+    pub pod: Value,
+}
+
+/// The `app.kubernetes.io/name` of the objects of the runner.
+pub(crate) const RUNNER: &str = "runner";
+
+pub(super) fn resolve(context: &Context) -> Option<ResolvedRunner> {
+    let values = context.values;
+    let (runner, workload) = (values.gitops.runner.as_ref()?, values.provisioning.workload());
+    let mut labels = platform_labels(context);
+    labels.insert("app.kubernetes.io/name".into(), RUNNER.into());
+    let mut pod_labels = workload.pod_labels.clone();
+    pod_labels.extend(labels.clone());
+    let mut pod_annotations = workload.pod_annotations.clone();
+    if values.kubernetes.mesh == Some(Mesh::Istio) {
+        pod_annotations.entry("sidecar.istio.io/nativeSidecar".into()).or_insert_with(|| "true".into());
+    }
+    let container = json!({
+        "name": RUNNER,
+        "image": runner.image,
+        "imagePullPolicy": values.images.pull_policy,
+        "command": ["cpgen"],
+        // kubectl keeps its cache there.
+        "env": [{ "name": "HOME", "value": "/tmp" }],
+        "resources": workload.resources.with_memory_request(),
+        "securityContext": workload.container_security_context,
+        "volumeMounts": [{ "name": "tmp", "mountPath": "/tmp" }],
+    });
+    let pull_secrets: Vec<Value> = values.images.pull_secrets.iter().map(|name| json!({ "name": name })).collect();
+    let spec = json!({
+        "automountServiceAccountToken": true,
+        "enableServiceLinks": false,
+        "restartPolicy": "Never",
+        "priorityClassName": workload.priority_class,
+        "securityContext": workload.pod_security_context,
+        "imagePullSecrets": pull_secrets,
+        "nodeSelector": workload.placement.node_selector,
+        "tolerations": workload.placement.tolerations,
+        "affinity": workload.placement.affinity,
+        "containers": [container],
+        "volumes": [{ "name": "tmp", "emptyDir": {} }],
+    });
+    let mut pod = json!({ "metadata": { "labels": pod_labels, "annotations": pod_annotations }, "spec": spec });
+    for part in ["metadata", "spec"] {
+        if let Value::Object(fields) = &mut pod[part] {
+            fields.retain(|_, value| *value != json!([]) && *value != json!({}));
+        }
+    }
+    kube_verdict::drop_nulls(&mut pod);
+    let annotations = values.defaults.annotations.clone().unwrap_or_default();
+    Some(ResolvedRunner { tool: runner.tool, labels, annotations, pod })
+}
