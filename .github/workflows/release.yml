@@ -74,6 +74,7 @@ jobs:
           }
           publish binary "${GITHUB_REF_NAME#v}" latest
           publish shell "${GITHUB_REF_NAME#v}-shell" shell
+          publish runner "${GITHUB_REF_NAME#v}-runner" runner
 
       - name: Sign where the archives come from
         uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
@@ -93,6 +94,13 @@ jobs:
         with:
           subject-name: ${{ steps.images.outputs.name }}
           subject-digest: ${{ steps.images.outputs.shell }}
+          push-to-registry: true
+          create-storage-record: false
+      - name: Sign where the image of the runner comes from
+        uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ steps.images.outputs.name }}
+          subject-digest: ${{ steps.images.outputs.runner }}
           push-to-registry: true
           create-storage-record: false
 
