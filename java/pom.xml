@@ -184,6 +184,9 @@
                 <include>dev/cpgen/monitor/Metric*</include>
                 <include>dev/cpgen/monitor/NewerGroups*</include>
                 <include>dev/cpgen/operations/Check*</include>
+                <include>dev/cpgen/operations/Kubernetes*</include>
+                <include>dev/cpgen/operations/Patience*</include>
+                <include>dev/cpgen/operations/Rollouts*</include>
                 <include>dev/cpgen/provision/Shutdown*</include>
                 <include>dev/cpgen/provision/journal/Aborted*</include>
                 <include>dev/cpgen/provision/kind/Server*</include>

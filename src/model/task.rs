@@ -116,6 +116,17 @@ impl Task {
         matches!(self, Task::Mirror(_, MirrorStep::Drill { .. } | MirrorStep::DrillBack { .. }))
     }
 
+    /// True if it changes nothing, so that a deadline may end it at any moment. The others stop by themselves.
+    pub fn only_checks(&self) -> bool {
+        match self {
+            Task::Health | Task::Compare(_) | Task::Idle(_) | Task::DryRun => true,
+            Task::Mirror(_, step) => !matches!(step, MirrorStep::Promote { .. } | MirrorStep::Empty { .. }),
+            Task::Balance | Task::Drain(_) | Task::Release(_) | Task::Cancel | Task::Replicate(_) | Task::Backup(_) => {
+                false
+            }
+        }
+    }
+
     /// True if it leaves moves, throttles or cordons behind when the plan is abandoned.
     pub fn moves_data(&self) -> bool {
         matches!(self, Task::Balance | Task::Drain(_))

@@ -1,11 +1,12 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use kube_verdict::pod::{containers, items, pod_template};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::check::Checked;
 use crate::manifest::Object;
 use crate::model::Platform;
+use crate::model::component::provisioning::LOGINS_VOLUME;
 use crate::model::part::format::is_host;
 use crate::model::resolved::Audience;
 
@@ -15,6 +16,9 @@ pub const DEFAULT: &str = "(default)";
 /// The kinds of requirements, in the order in which they are listed.
 const KINDS: &[&str] = &[
     "Namespace",
+    "Controller",
+    "ClusterIssuer",
+    "Issuer",
     "StorageClass",
     "PersistentVolume",
     "PriorityClass",
@@ -43,6 +47,7 @@ pub struct Requirement {
 /// Returns what must exist before the objects of a platform are applied.
 pub fn requirements(platform: &Platform, checked: &Checked) -> Vec<Requirement> {
     let mut found = Found::in_objects(checked.objects());
+    checked.objects().iter().for_each(|object| found.certificate(object));
     for endpoint in platform.instances.iter().flat_map(|instance| &instance.endpoints) {
         let host = endpoint.host();
         let is_name = is_host(host) && host.parse::<std::net::IpAddr>().is_err() && !host.starts_with('[');
@@ -53,7 +58,9 @@ pub fn requirements(platform: &Platform, checked: &Checked) -> Vec<Requirement> 
     }
     let folders = platform.instances.iter().map(|instance| instance.folder.as_str());
     let named = |(mut requirement, users): (Requirement, BTreeSet<&str>)| {
-        let users: Vec<&str> = folders.clone().filter(|folder| users.contains(folder)).collect();
+        let of_instances: Vec<&str> = folders.clone().filter(|folder| users.contains(folder)).collect();
+        // Certificates belong to no instance.
+        let users = if of_instances.is_empty() { Vec::from_iter(users) } else { of_instances };
         let is_all = users.len() > 1 && users.len() == platform.instances.len();
         requirement.used_by = if is_all { "all".to_owned() } else { users.join(", ") };
         requirement
@@ -138,6 +145,21 @@ impl<'a> Found<'a> {
         }
     }
 
+    fn certificate(&mut self, object: &'a Object) {
+        if object.kind() != "Certificate" {
+            return;
+        }
+        self.component = object.component();
+        self.add("Controller", "cert-manager");
+        let issuer = &object.value["spec"]["issuerRef"];
+        let name = text(&issuer["name"]);
+        match text(&issuer["kind"]) {
+            "ClusterIssuer" => self.add("ClusterIssuer", name),
+            "Issuer" | "" => self.add("Issuer", name),
+            external => self.add("Issuer", &format!("{name} ({external})")),
+        };
+    }
+
     fn ingress(&mut self, object: &Object) {
         if object.kind() != "Ingress" {
             return;
@@ -164,8 +186,11 @@ impl<'a> Found<'a> {
             self.add("PersistentVolumeClaim", text(&volume["persistentVolumeClaim"]["claimName"]));
             self.add_keys("Secret", &volume["secret"], "secretName", items(&volume["secret"], "items"));
             self.add_keys("ConfigMap", &volume["configMap"], "name", items(&volume["configMap"], "items"));
+            let has_logins = volume["name"] == LOGINS_VOLUME && ["Job", "CronJob"].contains(&object.kind());
             for source in items(&volume["projected"], "sources") {
-                self.add_keys("Secret", &source["secret"], "name", items(&source["secret"], "items"));
+                let required = has_logins.then(|| json!({ "name": source["secret"]["name"] }));
+                let secret = required.as_ref().unwrap_or(&source["secret"]);
+                self.add_keys("Secret", secret, "name", items(&source["secret"], "items"));
                 self.add_keys("ConfigMap", &source["configMap"], "name", items(&source["configMap"], "items"));
             }
         }

@@ -11,7 +11,8 @@ use serde_json::Value;
 
 use super::format::{FORMAT, Plan};
 use super::page::{MARK, PAGE, pages};
-use super::{Saved, Written};
+use super::{Saved, Written, sync};
+use crate::check::Checked;
 use crate::emit::{self, Fleet, Spool, kustomization};
 use crate::manifest::Object;
 
@@ -49,8 +50,11 @@ pub fn write(root: &Path, written: &Written, waits: fn(&Path)) -> Result<emit::W
     let spool = Spool::new(root).map_err(failed)?;
     let mut folders = BTreeMap::new();
     for (name, folder) in &written.folders {
-        let list = Object { template: KUSTOMIZATION.to_owned(), ..kustomization(&folder.checked).map_err(failed)? };
-        folders.insert(name.clone(), spool.add(&folder.checked.clone().with(list)).map_err(failed)?);
+        let mut list = Object { template: KUSTOMIZATION.to_owned(), ..kustomization(&folder.checked).map_err(failed)? };
+        let stage = written.plan.stages.iter().find(|stage| stage.edge.folder == *name);
+        let access = stage.map(|stage| sync::await_rollouts(&stage.edge, folder.checked.objects(), &mut list.value));
+        let checked = access.into_iter().flatten().chain([list]).fold(folder.checked.clone(), Checked::with);
+        folders.insert(name.clone(), spool.add(&checked).map_err(failed)?);
     }
     let fleet = Fleet::open(root, &folders, &spool, waits).map_err(failed)?;
     // Without this file no run takes a half-written folder for a plan.

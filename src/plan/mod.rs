@@ -15,6 +15,7 @@ mod pins;
 mod restore;
 mod side;
 mod step;
+mod sync;
 mod takeover;
 
 use indexmap::IndexMap;

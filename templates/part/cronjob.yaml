@@ -12,5 +12,8 @@ spec:
   spec:
    backoffLimit: {{ object.backoffLimit }}
    ttlSecondsAfterFinished: {{ object.ttlSecondsAfterFinished }}
+{% if object.activeDeadlineSeconds %}
+   activeDeadlineSeconds: {{ object.activeDeadlineSeconds }}
+{% endif %}
    template:
 {% include "part/pod.yaml" %}

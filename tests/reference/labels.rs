@@ -110,10 +110,11 @@ const ANNOTATIONS: &[Entry] = &[
     ],
     ["prometheus.io/port", "pods with metrics", "The port of the metrics."],
     ["kubectl.kubernetes.io/default-container", "pods", "The main container, for `kubectl logs` and `kubectl exec`."],
+    ["argocd.argoproj.io/hook", "provisioning Jobs", "`Sync`: Argo CD runs the Job with each sync, and waits for it."],
     [
-        "argocd.argoproj.io/hook",
-        "Jobs that run on a change",
-        "`Sync`: Argo CD runs the Job with each sync, and waits for it.",
+        "cpgen.dev/rollout",
+        "workloads of a stage that Argo CD or Flux applies",
+        "A checksum, by which the Job of the stage knows that the sync has reached them.",
     ],
     [
         "argocd.argoproj.io/tracking-id",
@@ -121,7 +122,7 @@ const ANNOTATIONS: &[Entry] = &[
         "cpgen names the Application, and keeps the annotation.",
     ],
     ["argocd.argoproj.io/instance", "what Argo CD applies", "The same, as a label."],
-    ["argocd.argoproj.io/hook-delete-policy", "Jobs that run on a change", "`BeforeHookCreation`"],
+    ["argocd.argoproj.io/hook-delete-policy", "provisioning Jobs", "`BeforeHookCreation`"],
     [
         "kustomize.toolkit.fluxcd.io/substitute",
         "ConfigMaps with `${...}`",

@@ -60,12 +60,13 @@ pub(crate) fn job(
     findings: &mut Findings,
 ) -> Option<Instance> {
     let workload = program_workload(context);
-    let cluster = Some(Task::Mirror(name.to_owned(), step).name());
+    let task = Task::Mirror(name.to_owned(), step);
+    let cluster = Some(task.name());
     let plan = InstancePlan { cluster, ..program_plan(context, &COMPONENT, STAGE_ROLE, &workload) };
     let mut work = json!(step);
     work["stage"] = stage.into();
     let mut instance = instance(context, &plan, name, work, findings)?;
-    add_stage_job(&mut instance, &plan);
+    add_stage_job(&mut instance, &plan, &task);
     Some(instance)
 }
 

@@ -10,6 +10,7 @@ use crate::model::resolved::{
     Component, Context, Files, Handler, Instance, InstancePlan, JOB, Java, Kafka, METRICS, Node, Properties,
     TemplateObject,
 };
+use crate::model::task::Task;
 
 /// How often Kubernetes repeats a run that failed. It waits longer each time, up to six minutes.
 const RETRIES: u32 = 6;
@@ -29,6 +30,10 @@ pub fn job_limits() -> Map<String, Value> {
     ])
 }
 
+/// The deadline of a Job that only waits for a condition. The page of a stage waits two hours for a rolling update, and two
+/// more for the Job.
+pub(crate) const CHECK_SECONDS: u32 = 4 * 3600;
+
 /// Makes the Job of an instance run again after every change of its content.
 pub fn run_on_change(instance: &mut Instance) {
     let Some(job) = instance.objects.iter_mut().find(|object| object.template == JOB) else { return };
@@ -43,11 +48,21 @@ pub fn run_on_change(instance: &mut Instance) {
     }
 }
 
+/// Like [`run_on_change`], for a Job that stays with its log, so that the next apply does not start it again. It is no hook
+/// of Argo CD, because a hook counts for no health and holds back the next sync.
+pub(crate) fn run_once(instance: &mut Instance, deadline_seconds: Option<u32>) {
+    let Some(job) = instance.objects.iter_mut().find(|object| object.template == JOB) else { return };
+    job.fields.extend(job_limits());
+    job.fields.insert("ttlSecondsAfterFinished".into(), Value::Null);
+    job.fields.insert("activeDeadlineSeconds".into(), deadline_seconds.into());
+    job.annotations.entry("cpgen.dev/run".to_owned()).or_insert_with(|| "on-change".to_owned());
+}
+
 /// Adds the Job of a program that may run for long, and ends for good when it refuses its task.
-pub(crate) fn add_stage_job(instance: &mut Instance, plan: &InstancePlan) {
+pub(crate) fn add_stage_job(instance: &mut Instance, plan: &InstancePlan, task: &Task) {
     instance.restart_policy = Some("Never");
     instance.add_objects(plan, JOB);
-    run_on_change(instance);
+    run_once(instance, task.only_checks().then_some(CHECK_SECONDS));
     let policy = json!({ "rules": [
         { "action": "Ignore", "onPodConditions": [{ "type": "DisruptionTarget", "status": "True" }] },
         { "action": "FailJob", "onExitCodes": { "operator": "In", "values": [REFUSED] } },

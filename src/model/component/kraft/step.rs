@@ -4,15 +4,11 @@ use indexmap::IndexMap;
 use serde_json::{Value, json};
 
 use super::COMPONENT;
-use crate::model::component::derived::{program_plan, run_on_change};
+use crate::model::component::derived::{CHECK_SECONDS, program_plan, run_once};
 use crate::model::part::resources::HeapRule;
 use crate::model::part::secret::SecretKey;
 use crate::model::part::workload::Workload;
 use crate::model::resolved::{Context, Files, Instance, InstancePlan, JOB, Java, Properties, Tls};
-
-/// A Job that waits for ever would block all later syncs of Argo CD. The page of a stage waits two hours for a rolling update,
-/// and two more for the Job.
-const DEADLINE_SECONDS: u32 = 4 * 3600;
 
 /// A Job with Kafka's commands.
 pub struct Step<'a> {
@@ -65,10 +61,7 @@ impl Step<'_> {
         instance.add_config_map("configmap.yaml", "config", self.files, false);
         instance.storage.mount("tmp", "/tmp", true, json!({ "emptyDir": {} }));
         instance.add_objects(&plan, JOB);
-        run_on_change(&mut instance);
-        for job in instance.objects.iter_mut().filter(|object| object.template == JOB) {
-            job.fields.insert("activeDeadlineSeconds".into(), DEADLINE_SECONDS.into());
-        }
+        run_once(&mut instance, Some(CHECK_SECONDS));
         instance
     }
 }

@@ -57,7 +57,7 @@ pub fn instance(
     let mut live = Files::default();
     live.text("throttle", format!("{}\n", context.values.kafka.rebalance.throttle.count()));
     instance.add_files(context, &plan, config, live, findings);
-    add_stage_job(&mut instance, &plan);
+    add_stage_job(&mut instance, &plan, task);
     Some(instance)
 }
 

@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 
 use super::derived::{CLIENT, check_throttle, job_limits};
 use super::{Component, License};
-use crate::model::resolved::{Context, Instance, JOB, TemplateObject};
+use crate::model::resolved::{Context, Instance, TemplateObject};
 use crate::model::task::Task;
 
 pub(crate) use backup::{BACKUP, BACKUP_OF, Backup};
@@ -48,19 +48,10 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         context.error(findings, "two-balancers", &["kafka", "rebalance", "enabled"], sentence, fix);
     }
     let Some(mut instance) = job::instance(context, &Task::Balance, None, &[], findings) else { return Vec::new() };
-    run_once(&mut instance);
     if !own.schedule.0.is_empty() {
         instance.objects.push(cron_job(&instance, &own.schedule.0));
     }
     vec![instance]
-}
-
-/// Lets a Job stay, so that the next apply does not start it again. As a hook of Argo CD it would run with each sync.
-fn run_once(instance: &mut Instance) {
-    for job in instance.objects.iter_mut().filter(|object| object.template == JOB) {
-        job.fields.insert("ttlSecondsAfterFinished".into(), Value::Null);
-        job.annotations.retain(|name, _| !name.starts_with("argocd.argoproj.io/hook"));
-    }
 }
 
 /// Gives a Job a token, and a Role with these rules.
@@ -88,7 +79,6 @@ pub(crate) fn planned(
 ) -> Option<Instance> {
     let mut instance = job::instance(context, task, Some(stage), others, findings)?;
     if matches!(task, Task::Backup(_)) {
-        run_once(&mut instance);
         backup::outlive_its_node(&mut instance);
     }
     Some(instance)

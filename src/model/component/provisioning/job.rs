@@ -22,6 +22,8 @@ const DERIVED: &[(&str, &str)] = &[("bootstrap.servers", "kafka or external.kafk
 const FIRST: (u32, u32) = (7, 1);
 /// Seconds that a run waits for Kafka before it fails.
 const WAIT_SECONDS: u32 = 600;
+/// Seconds after which Kubernetes ends a Job, also one whose pod cannot start. All retries of a waiting run fit in.
+const DEADLINE_SECONDS: u32 = 2 * 3600;
 /// Seconds after which a run that was killed loses the lock.
 const LEASE_SECONDS: u32 = 30;
 /// Seconds for which the watcher leaves new values to their Jobs.
@@ -29,6 +31,8 @@ const HEAD_START_SECONDS: u32 = 20;
 
 /// The folder with the Secrets that the state names.
 pub const LOGINS: &str = "/etc/cpgen/logins";
+/// Its volume. The Secrets in it are optional for the pod, and required for the result.
+pub(crate) const LOGINS_VOLUME: &str = "logins";
 
 /// What the Jobs of all scopes need.
 pub struct Shared<'a> {
@@ -77,7 +81,8 @@ impl<'a> Job<'a> {
             logins.push((file, login));
         }
         let sections = sections(context, scope, shared, &mut secrets);
-        secrets.mount("logins", &mut instance.storage);
+        // Without a Secret the pod starts all the same, so that the Job fails with its name.
+        SecretFiles::optional(LOGINS, [&secrets].into_iter()).mount(LOGINS_VOLUME, &mut instance.storage);
         let (revision, parts) = state::add(context, scope, &mut instance, &settings, &sections, findings);
         instance.env.push(env(index::REVISION, revision));
         // An old Job may run when the state has fewer parts than before.
@@ -89,6 +94,9 @@ impl<'a> Job<'a> {
         instance.add_objects(&plan, JOB);
         run_on_change(&mut instance);
         instance.objects.push(cron_job(&context.values.provisioning, &instance));
+        for job in instance.objects.iter_mut().filter(|object| [JOB, "cronjob.yaml"].contains(&object.template)) {
+            job.fields.insert("activeDeadlineSeconds".into(), DEADLINE_SECONDS.into());
+        }
         Job { team: scope.team, instance, parts, secrets, logins }
     }
 }

@@ -26,6 +26,7 @@ pub(crate) use connectors::ConnectorState;
 pub use grants::ForeignGrants;
 pub(crate) use grants::foreign_grant;
 pub(crate) use index::index;
+pub(crate) use job::LOGINS_VOLUME;
 pub(crate) use kept::matches as is_kept;
 pub use schemas::Schema;
 pub use teams::Team;

@@ -8,6 +8,7 @@ import dev.cpgen.common.Client;
 import dev.cpgen.common.Refusal;
 import dev.cpgen.operations.Operation;
 import dev.cpgen.operations.Operations;
+import dev.cpgen.operations.Rollouts;
 import dev.cpgen.placement.Goal;
 import dev.cpgen.placement.Snapshot;
 import dev.cpgen.placement.Survey;
@@ -39,6 +40,7 @@ public final class Operate {
 
     private static void run(Path file, Path client, Path throttle) throws IOException, InterruptedException {
         Operation operation = Json.MAPPER.readValue(file.toFile(), Operation.class);
+        Rollouts.await();
         Operations.run(operation, Client.read(client), new ThrottleFile(throttle));
         System.out.println("Complete.");
     }

@@ -162,7 +162,7 @@ final class Failback {
     void empty() throws InterruptedException {
         Set<String> names = drill().keySet();
         Recreation recreation = new Recreation(target, Names.definitionsTopic(work.name));
-        Check.await(() -> {
+        Check.insist(() -> {
             recreation.prepare(names);
             new Connectors(work).reset();
             return List.of();
@@ -170,7 +170,7 @@ final class Failback {
         Steps.refuse(
                 Check.await(() -> quiet.reasons(topics()), Duration.ZERO),
                 NOT_NOW + ": the topics have changed since their check. Stop their clients, and run this stage again");
-        Check.await(() -> {
+        Check.insist(() -> {
             for (Map.Entry<String, Map<TopicPartition, Long>> group :
                     target.offsets(target.consumerGroups(group -> true), names).entrySet())
                 target.admin()

@@ -77,7 +77,7 @@ final class Failover {
     }
 
     void promote() throws InterruptedException {
-        Check.await(() -> {
+        Check.insist(() -> {
             // Clients may run here by now, and their offsets are theirs.
             Optional<Instant> fenced = target.fencedAt(work.name);
             fenced.ifPresent(time -> System.out.println("This platform has taken over at " + time + "."));

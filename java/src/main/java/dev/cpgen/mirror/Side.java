@@ -189,7 +189,7 @@ final class Side {
 
     /** Returns when none of these topics exists. */
     void delete(Set<String> topics) throws InterruptedException {
-        Check.await(() -> {
+        Check.insist(() -> {
             Set<String> left = new TreeSet<>(topics);
             left.retainAll(records().topics().keySet());
             admin().deleteTopics(left).all().get();

@@ -30,6 +30,8 @@ import java.util.Set;
 final class Backup {
     private static final String SNAPSHOTS = "apis/snapshot.storage.k8s.io/v1:volumesnapshots";
     private static final Duration CUT_LIMIT = Duration.ofMinutes(5);
+    /** A storage may copy a snapshot for hours, and shows no progress. The pods run meanwhile. */
+    private static final Duration UPLOAD_LIMIT = Duration.ofHours(24);
     /** The snapshot controller reports errors that its next try ends. */
     private static final Duration ERROR_LIMIT = Duration.ofSeconds(30);
 
@@ -93,7 +95,7 @@ final class Backup {
         if (!isConsistent()) {
             checkBeforeDowntime();
             ObjectNode description = spec.description.deepCopy().setAll(kafka.awaitHealth());
-            Check.await(this::discard);
+            Check.insist(this::discard);
             long begin = takeWhileStopped(Json.text(description));
             kafka.awaitHealth();
             System.out.println("All replicas are in sync again, "
@@ -101,7 +103,7 @@ final class Backup {
         } else {
             kafka.awaitHealth();
         }
-        Check.await(() -> lacking("readyToUse", "is not ready to use"));
+        Check.insist(() -> lacking("readyToUse", "is not ready to use"), UPLOAD_LIMIT);
         System.out.println("The backup " + name + " has " + spec.pvcs.size() + " snapshots.");
     }
 

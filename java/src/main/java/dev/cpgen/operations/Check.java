@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -25,8 +26,22 @@ public interface Check {
         await(check, null);
     }
 
+    /** Like {@link #await(Check)}, for a Job without a deadline: it refuses to go on when the reasons no longer change. */
+    static void insist(Check check) throws InterruptedException {
+        insist(check, Patience.USUAL);
+    }
+
+    static void insist(Check check, Duration patience) throws InterruptedException {
+        await(check, null, new Patience(patience, System::nanoTime)::note);
+    }
+
     /** Also returns when a time limit has passed, with the reasons that are left. */
     static List<String> await(Check check, Duration limit) throws InterruptedException {
+        return await(check, limit, reasons -> {});
+    }
+
+    private static List<String> await(Check check, Duration limit, Consumer<List<String>> afterRound)
+            throws InterruptedException {
         long begin = System.nanoTime();
         List<String> said = List.of();
         while (true) {
@@ -42,6 +57,7 @@ public interface Check {
                 if (reasons.size() > SHOWN) System.out.println("Waiting: and " + (reasons.size() - SHOWN) + " more");
             }
             said = reasons;
+            afterRound.accept(reasons);
             Shutdown.sleep(2000);
         }
     }

@@ -89,7 +89,10 @@ final class Mover implements Check {
                     return List.of("somebody else moves " + traffic.moving.size() + " partitions");
                 if (traffic.isStranded) return cancelStranded();
                 followThrottle(traffic.copies, false);
-                return List.of(traffic.moving.size() + " partitions of an earlier batch still move");
+                // A reason that changes counts as progress. Steps of 256 MiB keep the log short.
+                return List.of(traffic.moving.size()
+                        + " partitions of an earlier batch still move, and their new replicas have "
+                        + (traffic.copied >> 28 << 8) + " MiB");
             }
             endBatch();
             List<TopicDescription> topics = Survey.topics(admin);
@@ -170,6 +173,7 @@ final class Mover implements Check {
     private boolean await(List<Move> batch, Progress progress) throws ExecutionException, InterruptedException {
         List<String> said = List.of();
         boolean isSlow = false;
+        Patience patience = new Patience(Patience.USUAL, System::nanoTime);
         for (long pause = 500; ; pause = Math.min(2 * pause, 4000)) {
             Shutdown.sleep(pause);
             Transfers.Traffic traffic = transfers.traffic(batch);
@@ -179,6 +183,8 @@ final class Mover implements Check {
             if (absent.isEmpty()) progress.update(traffic.arrived);
             else if (!absent.equals(said)) System.out.println("Paused: " + String.join(", ", absent));
             said = absent;
+            patience.note(
+                    absent.isEmpty() ? List.of("the new replicas stay at " + traffic.arrived + " bytes") : absent);
             isSlow |= absent.isEmpty() && progress.isStalled();
             followThrottle(traffic.copies, isSlow);
         }

@@ -50,7 +50,7 @@ public final class Operations {
         own.putIfAbsent("default.api.timeout.ms", "10000");
         own.putIfAbsent("request.timeout.ms", "5000");
         ObjectNode[] identity = new ObjectNode[1];
-        Check.await(() -> {
+        Check.insist(() -> {
             Admin admin = Admin.create(own);
             try {
                 List<String> reasons = new Health(admin, operation).reasons();
@@ -93,7 +93,7 @@ public final class Operations {
     private static void onBrokers(Operation operation, Properties client, LongSupplier throttle)
             throws InterruptedException {
         Admin[] connected = new Admin[1];
-        Check.await(() -> {
+        Check.insist(() -> {
             connected[0] = Admin.create(client);
             return List.of();
         });

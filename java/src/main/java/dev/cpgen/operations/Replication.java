@@ -51,7 +51,7 @@ final class Replication {
     void run(Properties client, LongSupplier throttle) throws InterruptedException {
         // A lower minimum is a way out of an outage. It cannot wait for all brokers, nor for a lock in a topic.
         if (operation.replication.replicas.isEmpty()) {
-            Check.await(() -> round(List::of));
+            Check.insist(() -> round(List::of));
             return;
         }
         operation.goal.balance = false;

@@ -34,7 +34,7 @@ final class Scaling implements AutoCloseable {
         this.operation = operation;
         RecordTopic record = new RecordTopic();
         record.topic = operation.record;
-        Check.await(() -> {
+        Check.insist(() -> {
             List<String> absent = Health.absent(admin, operation.brokers);
             if (!absent.isEmpty()) return absent;
             Set<Integer> staying = Health.serving(admin);
@@ -52,7 +52,7 @@ final class Scaling implements AutoCloseable {
     }
 
     private void awaitLocked(Check check) throws InterruptedException {
-        Check.await(() -> journal.tryLock() ? check.reasons() : List.of("another run has the lock"));
+        Check.insist(() -> journal.tryLock() ? check.reasons() : List.of("another run has the lock"));
     }
 
     /** Drains what leaves, and balances. If the pod has to stop, it cancels its moves and removes its throttles. */
@@ -72,12 +72,12 @@ final class Scaling implements AutoCloseable {
             }
             throw end;
         }
-        if (!operation.remaining.isEmpty()) Check.await(() -> ScaleGuard.set(operation, true));
+        if (!operation.remaining.isEmpty()) Check.insist(() -> ScaleGuard.set(operation, true));
     }
 
     /** Cancels what runs have begun: moves, throttles and cordons. */
     void cancel() throws InterruptedException {
-        Check.await(() -> ScaleGuard.set(operation, false));
+        Check.insist(() -> ScaleGuard.set(operation, false));
         awaitLocked(() -> {
             new Cordons(admin, journal).follow(new Goal());
             return mover.cancel();
@@ -87,11 +87,11 @@ final class Scaling implements AutoCloseable {
     /** Ends the removal of brokers and disks: waits until they are gone, checks them once more, and unregisters them. */
     void release() throws InterruptedException {
         Goal goal = operation.goal;
-        Check.await(() -> Health.serving(admin).stream()
+        Check.insist(() -> Health.serving(admin).stream()
                 .filter(goal.leaving::contains)
                 .map(broker -> "broker " + broker + " still runs")
                 .collect(Collectors.toList()));
-        Check.await(this::keptDisks);
+        Check.insist(this::keptDisks);
         goal.leavingDisks.clear();
         // A cordon that names a missing path lets the broker refuse throttles.
         awaitLocked(() -> {
@@ -102,7 +102,7 @@ final class Scaling implements AutoCloseable {
         awaitLocked(mover);
         // Brokers on ZooKeeper unregister by stopping.
         if (!operation.controllers.isEmpty()) awaitLocked(this::unregister);
-        Check.await(() -> ScaleGuard.set(operation, false));
+        Check.insist(() -> ScaleGuard.set(operation, false));
     }
 
     private List<String> keptDisks() throws ExecutionException, InterruptedException {

@@ -35,6 +35,8 @@ final class Transfers {
         final Set<TopicPartition> moving = new HashSet<>();
         /** The bytes that have arrived for the moves that were asked about. */
         long arrived;
+        /** The bytes in all unfinished copies on the brokers that were asked. */
+        long copied;
         /** What the moves of runs still copy between brokers. */
         Copies copies;
         /** True if one of them can never end, because the disk of its new replica has failed. */
@@ -105,6 +107,10 @@ final class Transfers {
                 disk.replicaInfos().forEach((partition, replica) -> {
                     (replica.isFuture() ? copied : present).add(partition);
                     sizes.merge(partition, replica.size(), Math::min);
+                    PartitionReassignment move = running.get(partition);
+                    if (replica.isFuture()
+                            || (move != null && move.addingReplicas().contains(broker)))
+                        traffic.copied += replica.size();
                 });
             }
             // If the disk of a replica fails, its unfinished copy on another disk stays and never grows.

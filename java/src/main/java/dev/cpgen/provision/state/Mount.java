@@ -81,13 +81,22 @@ public final class Mount {
         return file.toFile().lastModified();
     }
 
+    /** The Secrets that the state names are optional volumes, as `LOGINS/SECRET/KEY`. */
+    private static String missing(Path file) {
+        Path logins = Path.of("/etc/cpgen/logins");
+        if (!file.startsWith(logins) || file.getNameCount() != logins.getNameCount() + 2)
+            return file + " cannot be read. Create the Secret that is mounted there.";
+        return "There is no Secret " + file.getName(logins.getNameCount()) + " with the key " + file.getFileName()
+                + ". Create it, or correct its name in the values.";
+    }
+
     /** Reads the value of a Secret. Editors add a line break at the end. */
     public static String secret(String file) {
         String text;
         try {
             text = Files.readString(Path.of(file)).replaceAll("[\\r\\n]+$", "");
         } catch (IOException error) {
-            throw new Refusal(file + " cannot be read. Create the Secret that is mounted there.");
+            throw new Refusal(missing(Path.of(file)));
         }
         if (text.isEmpty()) throw new Refusal(file + " is empty. Write a value into the Secret that is mounted there.");
         return text;
