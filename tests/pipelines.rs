@@ -54,14 +54,20 @@ fn yaml(path: &str) -> Value {
 fn hooks_and_examples_have_commands_that_work() {
     let folder = Folder::with(&[("values.yaml", SMALL), ("environments/prod/values.yaml", SMALL)]);
     let hooks = yaml(".pre-commit-hooks.yaml");
-    let render = &hooks[0];
-    let args = render["args"].as_array().expect("the hook has arguments").iter().filter_map(Value::as_str);
-    let hook: Vec<&str> = render["entry"].as_str().expect("the hook has a command").split(' ').chain(args).collect();
+    let args = hooks[0]["args"].as_array().expect("the hook has arguments").iter().filter_map(Value::as_str);
+    let entry = hooks[0]["entry"].as_str().expect("the hook has a command").trim();
+    let hook = format!("{entry} {}", args.collect::<Vec<_>>().join(" "));
+    let untracked = run(&folder, "sh", &["-c", &format!("git init -q && {hook}")]);
+    assert!(
+        untracked.code == 1 && untracked.stdout.contains("rendered/rest-proxy/deployment.yaml"),
+        "{}",
+        untracked.stderr
+    );
     let example = text("docs/examples/gitops/github.yml");
     let line = example.lines().map(str::trim).find(|line| line.starts_with("cpgen ")).expect("the example renders");
-    for command in [hook, line.split(' ').collect()] {
-        let run = run(&folder, command[0], &command[1..]);
-        assert_eq!(run.code, 0, "{}: {}", command.join(" "), run.stderr);
+    for command in [&format!("git add rendered && {hook}"), line] {
+        let run = run(&folder, "sh", &["-c", command]);
+        assert_eq!(run.code, 0, "{command}: {}", run.stderr);
     }
     assert!(folder.has("rendered/rest-proxy/deployment.yaml") && folder.has("rendered/prod/kustomization.yaml"));
 }
