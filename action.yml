@@ -10,7 +10,7 @@ inputs:
     description: Kubernetes versions that must accept the manifests, such as `1.35..latest`
     default: latest
   fail-on:
-    description: Changes for which the job fails, `risk`, `refused`, `restart` or `change`. See `cpgen diff --help`
+    description: Changes for which the job fails, `risk`, `refused`, `unstaged`, `restart` or `change`. See `cpgen diff --help`
     default: refused
   title:
     description: Heading of the comment. Each title has one comment, which is updated in place

@@ -42,6 +42,7 @@ mod renamed;
 mod reports;
 mod repositories;
 mod restarts;
+mod review;
 mod risks;
 mod rules;
 mod schema_of_values;

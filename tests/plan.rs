@@ -50,7 +50,8 @@ fn only_the_order_of_the_stages_is_safe() {
     let stages = ["1-check", "2-controllers", "3-copy", "4-brokers", "5-final", "6-kraft", "7-new-controllers"];
     let stages = [&stages[..], &["8-new-brokers", "9-new-platform", "10-metadata"]].concat();
     for pair in stages.windows(2) {
-        assert_eq!(code(pair[0], pair[1]), 0, "{pair:?}");
+        let is_point_of_no_return = ["5-final", "10-metadata"].contains(&pair[1]);
+        assert_eq!(code(pair[0], pair[1]), i32::from(is_point_of_no_return), "{pair:?}");
     }
     // The ways back.
     for (old, new) in [("3-copy", "back"), ("back", "1-check"), ("4-brokers", "3-copy")] {

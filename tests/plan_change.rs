@@ -241,7 +241,10 @@ fn check_edge(folder: &Folder, from: &str, edge: &Value, is_rollback: bool) {
     let is_of_objects = |risk: &&Value| risk["object"] != "platform/orders";
     let rules =
         |risks: &Value| list(risks).iter().filter(is_of_objects).map(|risk| risk["rule"].clone()).collect::<Vec<_>>();
-    assert_eq!(rules(&diff["risks"]), rules(&edge["risks"]), "{context}");
+    // A plan has its points of no return as stages without a rollback.
+    let mut found = rules(&diff["risks"]);
+    found.retain(|rule| is_rollback || to.split_once('-').is_none_or(|(_, stage)| rule != stage));
+    assert_eq!(found, rules(&edge["risks"]), "{context}");
     for risk in list(&edge["risks"]).iter().filter(is_of_objects).filter(|risk| risk["handled"] == false) {
         // No choice but these is a risk by itself.
         let is_asked_for =

@@ -39,7 +39,7 @@ const RISKS: &[(&str, &str, &str, &str)] = &[
     ("", "kraft: { nodeIds: { first: 100 } }", "node-ids", "controllers 9990 to 9992"),
     ("", "kraft: { replicas: 5 }", "metadata-quorum", "from 3 to 5 controllers"),
     ("", "kraft: { replicas: 1 }", "metadata-quorum stale-controller", "from 3 to 1 controllers"),
-    ("", "kraft: { quorum: dynamic }", "metadata-quorum", "Kafka must know that first"),
+    ("", "kraft: { quorum: dynamic }", "metadata-quorum quorum-upgrade", "Kafka must know that first"),
     (
         "kraft: { quorum: dynamic, replicas: 5 }",
         "kraft: { quorum: dynamic }",

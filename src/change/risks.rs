@@ -122,6 +122,11 @@ pub fn is_point_of_no_return(name: &str) -> bool {
     class(name) == Some(Class::PointOfNoReturn)
 }
 
+/// Returns the registry's own copy of a name.
+pub fn registered(name: &str) -> Option<&'static str> {
+    REGISTRY.iter().flat_map(|(_, names)| names.iter().copied()).find(|known| *known == name)
+}
+
 /// Returns a warning for each word of `--accept` that accepts nothing.
 pub fn check_accepted(words: &[String]) -> Findings {
     let is_known = |word: &&String| {

@@ -38,11 +38,11 @@ pub struct Diff {
     pub new_is: Option<Side>,
 }
 
-/// The changes for which `cpgen diff` exits with 1. Each choice includes those before it: a refused change does no harm,
+/// The changes for which `cpgen diff` exits with 1. Each choice includes the risks: a refused change does no harm,
 /// while data that is lost does not come back.
 #[derive(Clone, Copy, Debug, PartialEq, ValueEnum)]
 pub enum FailOn {
-    /// Data or service at risk, and lost PVCs.
+    /// Data or service at risk, points of no return, and lost PVCs, unless the values accept them.
     Risk,
     /// These, and changes that the API server would refuse.
     Refused,
@@ -50,6 +50,8 @@ pub enum FailOn {
     Restart,
     /// Any difference.
     Change,
+    /// As `refused`, and changes that need stages which no `gitops.runner` carries out.
+    Unstaged,
 }
 
 /// The input formats of `cpgen diff`.

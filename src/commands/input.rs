@@ -184,7 +184,11 @@ pub fn load_files(values: &mut Values, tree: &Tree, input: &Input, findings: &mu
 
 /// Returns one side of a plan: the values of a command line, with the files that they name.
 pub fn side(input: &Input, findings: &mut Findings) -> Result<Side, Failure> {
-    let tree = tree(input, findings)?;
+    side_of(tree(input, findings)?, input, findings)
+}
+
+/// Like [`side`], for values that have been read.
+pub(super) fn side_of(tree: Tree, input: &Input, findings: &mut Findings) -> Result<Side, Failure> {
     let values = read::<Values>(&tree, &FORMATS, findings).filter(|_| !findings.has_errors());
     let mut files = BTreeMap::new();
     values.ok_or_else(|| take(findings))?.load_files(|path, name| {

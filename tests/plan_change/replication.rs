@@ -180,10 +180,10 @@ fn diff_says_which_changes_need_stages() {
     ] {
         let run = Folder::with(&[("old.yaml", old), ("new.yaml", new)]).run(&["diff", "old.yaml", "new.yaml"]);
         assert_eq!(
-            (run.code, run.stderr.contains("note: `cpgen plan change")),
+            (run.code, run.stdout.contains("default/cp needs ") || run.stdout.contains("/orders needs ")),
             (1, needs_stages),
             "{new}: {}",
-            run.stderr
+            run.stdout
         );
     }
 }

@@ -16,3 +16,4 @@ jobs:
         with:
           render: -f kafka/values.yaml
           kube-version: 1.36..latest
+          fail-on: unstaged

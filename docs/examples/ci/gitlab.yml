@@ -19,7 +19,7 @@ spec:
     fail-on:
       description: Changes for which the job fails. See `cpgen diff --help`
       default: refused
-      options: [risk, refused, restart, change]
+      options: [risk, refused, unstaged, restart, change]
     stage:
       default: test
 ---

@@ -20,9 +20,9 @@ metadata:
   namespace: flux-system
 spec:
   interval: 10m
+  retryInterval: 30s
   sourceRef: { kind: OCIRepository, name: kafka }
   path: ./
   prune: true
   wait: true
   timeout: 20m
-  # Do not set postBuild: Flux fails at the shell scripts in the ConfigMaps.

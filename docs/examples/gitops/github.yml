@@ -1,10 +1,10 @@
 # Copy this to .github/workflows/ and replace OWNER. It renders environments/ into the branch `rendered`, for Argo CD or
-# Flux. Create that branch first:
+# Flux, and copies the folders in plans/ there. Create that branch first:
 #
 #   git switch --orphan rendered && git commit --allow-empty -m "Rendered manifests" && git push origin rendered
 name: render
 on:
-  push: { branches: [main], paths: ["environments/**"] }
+  push: { branches: [main], paths: ["environments/**", "plans/**"] }
 permissions: { contents: write }
 concurrency: render
 
@@ -18,6 +18,8 @@ jobs:
       - uses: OWNER/cpgen@v0.2.0 # After a push, it only installs cpgen.
       - run: |
           cpgen render --fleet environments --output-dir rendered --prune --kustomization
+          rm -rf rendered/plans
+          if [ -d plans ]; then cp -R plans rendered/plans; fi
           cd rendered
           git add --all
           if git diff --cached --quiet; then exit; fi

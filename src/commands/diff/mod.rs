@@ -1,15 +1,18 @@
 //! `cpgen diff`.
 
+mod origin;
+mod report;
+mod review;
 mod side;
+mod stages;
 
 use std::path::Path;
 
-use kube_verdict::diff::Fate;
 use kube_verdict::schema::Minor;
-use kube_verdict::source::Findings;
+use kube_verdict::source::{Findings, visible};
 
 use super::{Failure, Output, validate};
-use crate::change::{assess, is_plannable, name_entries};
+use crate::change::{assess, name_entries};
 use crate::cli::{Diff, FailOn};
 
 /// Compares both sides and reports the differences. The exit code is 0, or 1 if there is a difference that `--fail-on`
@@ -27,22 +30,24 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
     let old = reader.read(&args.old, args.old_is, &mut findings)?;
     let new = reader.read(&args.new, args.new_is, &mut findings)?;
     output.warn(findings);
-    let (mut diff, unchecked) = assess(reader.without_marks(old, &new), new, minor);
+    let (mut diff, unchecked) = assess(reader.without_marks(old.objects, &new.objects), new.objects, minor);
+    let minds_unstaged = args.fail_on == FailOn::Unstaged;
+    let (reviews, unused) = review::Reviewer { old: &old.origins, new: &new.origins, minds_unstaged }.review(&mut diff);
     name_entries(&mut diff);
     output.warn(unchecked);
-    if is_plannable(&diff) {
+    for key in unused {
         output
             .messages
-            .push_str("note: `cpgen plan change OLD NEW` writes safe stages from the two values files, or says why there are none\n");
+            .push_str(&format!("note: `accept.{}` accepts nothing that this comparison finds\n", visible(key)));
     }
-    output.text = args.output.report(&diff).into_bytes();
-    let loses = diff.claims.iter().any(|claims| claims.fate == Fate::Lost);
-    let harms = loses || !diff.risks.is_empty();
+    output.text = report::report(args.output, &diff, &reviews).into_bytes();
+    let harms = !diff.risks.is_empty() || reviews.iter().any(|review| review.loses_claims);
     output.verdict = u8::from(match args.fail_on {
         FailOn::Risk => harms,
         FailOn::Refused => harms || diff.is_refused(),
         FailOn::Restart => harms || diff.is_refused() || !diff.restarts.is_empty(),
         FailOn::Change => diff.differs(),
+        FailOn::Unstaged => harms || diff.is_refused() || reviews.iter().any(|review| review.is_unstaged),
     });
     Ok(())
 }

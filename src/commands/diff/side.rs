@@ -8,12 +8,20 @@ use kube_verdict::source::{Finding, Findings, Severity, Source};
 use kube_verdict::yaml::{Node, Stream, parse};
 use serde_json::Value;
 
+use super::origin::{Origins, PlatformId, Rendered};
 use crate::cli::{Diff, Input, Side};
 use crate::commands::input::{platform, tree_of, wrong_flag};
 use crate::commands::{Failure, exceptions, files};
 use crate::manifest::{drop_marks, is_carried_values, reloads};
 use crate::pipeline::manifests;
 use crate::render::Templates;
+
+/// One side of a comparison.
+#[derive(Default)]
+pub struct Contents {
+    pub objects: Vec<Object>,
+    pub origins: Origins,
+}
 
 /// Reads one side of a comparison.
 pub struct SideReader<'a> {
@@ -25,12 +33,12 @@ pub struct SideReader<'a> {
 
 impl SideReader<'_> {
     /// Returns the objects in the files of a path, or those that its values render to. Warnings go to `findings`.
-    pub fn read(&self, path: &Path, is: Option<Side>, findings: &mut Findings) -> Result<Vec<Object>, Failure> {
+    pub fn read(&self, path: &Path, is: Option<Side>, findings: &mut Findings) -> Result<Contents, Failure> {
         if path.is_dir() && is == Some(Side::Values) {
             let sentence = format!("{} is a folder, and values are one file", path.display());
             return Err(wrong_flag("--old-is, --new-is", sentence, "name the values file".to_owned()));
         }
-        let mut objects = Vec::new();
+        let mut contents = Contents::default();
         let mut broken = Findings::default();
         for file in files::below(&[PathBuf::from(path)], &[], "-")? {
             let source = file.read().map_err(|error| Failure::io("read", &file.path, error))?;
@@ -42,13 +50,13 @@ impl SideReader<'_> {
             if is_values {
                 return self.rendered(&file.path, &source, findings);
             }
-            self.written(&source, stream, &mut objects, findings, &mut broken);
+            self.written(&source, stream, &mut contents, findings, &mut broken);
         }
         if broken.has_errors() {
             return Err(broken.into());
         }
         let mut known = HashSet::new();
-        for object in &objects {
+        for object in &contents.objects {
             if !known.insert(&object.id) {
                 let sentence = format!("{} is there twice, and the last one counts", object.id);
                 let finding =
@@ -59,7 +67,7 @@ impl SideReader<'_> {
                 });
             }
         }
-        Ok(objects)
+        Ok(contents)
     }
 
     /// Removes from the objects of a cluster the marks that Flux, Argo CD or Helm add to any manifest.
@@ -80,27 +88,31 @@ impl SideReader<'_> {
         Object { reloads, ..Object::new(value, origin, &self.args.namespace, self.minor) }
     }
 
-    fn rendered(&self, path: &Path, source: &Arc<Source>, findings: &mut Findings) -> Result<Vec<Object>, Failure> {
+    fn rendered(&self, path: &Path, source: &Arc<Source>, findings: &mut Findings) -> Result<Contents, Failure> {
         let input = Input {
             files: vec![path.to_owned()],
             kube_version: self.args.kube_version.clone(),
             allow_files: self.args.allow_files.clone(),
             ..Input::default()
         };
-        let platform = platform(&tree_of(source, &input, findings), &input, &exceptions::read(&[])?, findings)?;
+        let tree = tree_of(source, &input, findings);
+        let platform = platform(&tree, &input, &exceptions::read(&[])?, findings)?;
         let checked = manifests(&platform, &Templates::default(), findings)?;
         let object = |object: &crate::manifest::Object| {
             let origin = Origin { source: Source::new(object.template.clone(), ""), span: None };
             self.object(object.value.clone(), origin)
         };
-        Ok(checked.objects().iter().map(object).collect())
+        let objects = checked.objects().iter().map(object).collect();
+        let namespace = platform.namespace.unwrap_or_else(|| self.args.namespace.clone());
+        let values = Rendered::Values(Box::new((tree, input)));
+        Ok(Contents { objects, origins: Origins::from([(PlatformId { namespace, name: platform.name }, values)]) })
     }
 
     fn written(
         &self,
         source: &Arc<Source>,
         stream: Stream,
-        objects: &mut Vec<Object>,
+        contents: &mut Contents,
         warnings: &mut Findings,
         broken: &mut Findings,
     ) {
@@ -129,10 +141,13 @@ impl SideReader<'_> {
                     broken.push(finding.at(&resource.node.span.place(source)));
                 }
                 // It says again what the other objects say.
-                None if is_carried_values(&value) => {}
+                None if is_carried_values(&value) => {
+                    let namespace = value["metadata"]["namespace"].as_str().unwrap_or(&self.args.namespace);
+                    contents.origins.insert(PlatformId::of(namespace, &value), Rendered::Carried(value));
+                }
                 None => {
                     let origin = Origin { source: source.clone(), span: Some(resource.node.span) };
-                    objects.push(self.object(value, origin));
+                    contents.objects.push(self.object(value, origin));
                 }
             }
         }

@@ -1,0 +1,135 @@
+//! Adds the reviews to the report of a comparison.
+
+use kube_verdict::diff::Diff;
+use kube_verdict::source::{counted, markdown_prose, markdown_text, visible};
+use serde_json::{Value, json};
+
+use super::review::Review;
+use super::stages::Stages;
+use crate::emit::report::DiffFormat;
+use crate::plan::format::{Rollback, Stage};
+use crate::plan::visible_lines;
+
+pub fn report(format: DiffFormat, diff: &Diff, reviews: &[Review]) -> String {
+    let mut report = format.report(diff);
+    let sections = || reviews.iter().flat_map(sections);
+    match format {
+        // The summary stays the last line of the text, and the first line of a comment.
+        DiffFormat::Text => {
+            let summary = report.trim_end().rfind('\n').map_or(0, |end| end + 1);
+            report.insert_str(summary, &sections().map(|section| section.text()).collect::<String>());
+        }
+        DiffFormat::Markdown => {
+            let after_summary = report.find('\n').map_or(0, |end| end + 1);
+            report.insert_str(after_summary, &sections().map(|section| section.markdown()).collect::<String>());
+        }
+        DiffFormat::Json => {
+            let platforms = reviews.iter().filter(|review| !self::sections(review).is_empty()).map(json);
+            let field = format!("{:#}", json!({ "platforms": platforms.collect::<Vec<_>>() }));
+            // The report has escaped what could control a terminal, which parsing it would undo.
+            report = format!("{},{}\n", report.trim_end().trim_end_matches('}').trim_end(), &field[1..]);
+        }
+    }
+    report
+}
+
+#[derive(Default)]
+struct Section {
+    title: String,
+    items: Vec<String>,
+    advice: String,
+    yaml: String,
+}
+
+impl Section {
+    fn text(&self) -> String {
+        let lines = self.items.iter().chain([&self.advice]).filter(|line| !line.is_empty());
+        let lines: String = lines.map(|line| format!("  {}\n", visible(line))).collect();
+        // Without indentation, the YAML can be pasted.
+        format!("{}:\n{lines}{}\n", visible(&self.title), visible_lines(&self.yaml))
+    }
+
+    fn markdown(&self) -> String {
+        let items: String = self.items.iter().map(|item| format!("- {}\n", markdown_prose(item))).collect();
+        let advice = if self.advice.is_empty() { String::new() } else { markdown_prose(&self.advice) + "\n" };
+        // Each line of the YAML begins with a key, so none can end the fence.
+        let yaml =
+            if self.yaml.is_empty() { String::new() } else { format!("```yaml\n{}```\n", visible_lines(&self.yaml)) };
+        let parts = [items, advice, yaml].into_iter().filter(|part| !part.is_empty());
+        format!("\n### {}\n{}", markdown_text(&self.title), parts.map(|part| format!("\n{part}")).collect::<String>())
+    }
+}
+
+fn sections(review: &Review) -> Vec<Section> {
+    let mut sections = Vec::new();
+    if let Some(stages) = &review.stages {
+        let (count, items) = match stages {
+            Stages::Planned(plan) => (counted(plan.stages.len(), "stage"), plan.stages.iter().map(line).collect()),
+            Stages::Refused(_) | Stages::Unknown => ("stages".to_owned(), Vec::new()),
+        };
+        let advice = match stages {
+            Stages::Refused(reason) => format!("There is no safe plan: {reason}."),
+            _ if review.has_runner && !review.is_unstaged => "The runner carries them out after the merge.".to_owned(),
+            _ if review.has_runner => {
+                "The runner cannot plan them, because the old manifests carry no values. Add it in a change of its own."
+                    .to_owned()
+            }
+            Stages::Planned(_) => {
+                "A sync or `kubectl apply` skips the stages. Run `cpgen apply -f NEW`, or set `gitops.runner`."
+                    .to_owned()
+            }
+            Stages::Unknown => {
+                "`cpgen plan change OLD NEW` writes them from the two values files, or says why there are none. \
+                                `cpgen apply` carries them out."
+                    .to_owned()
+            }
+        };
+        sections.push(Section {
+            title: format!("{} needs {count}", name(review)),
+            items,
+            advice,
+            ..Section::default()
+        });
+    }
+    if !review.accepted.is_empty() {
+        let items = review.accepted.iter().map(|(key, text)| format!("`{key}` {text}")).collect();
+        sections.push(Section { title: format!("Accepted for {}", name(review)), items, ..Section::default() });
+    }
+    if let Some((platform, yaml)) = &review.to_accept {
+        let title = format!("To accept the risks after a review, add this to the values of {platform}");
+        sections.push(Section { title, yaml: yaml.clone(), ..Section::default() });
+    }
+    sections
+}
+
+fn name(review: &Review) -> String {
+    review.platform.to_string().trim_end_matches('/').to_owned()
+}
+
+fn is_final(stage: &Stage) -> bool {
+    matches!(stage.rollback, Rollback::None { .. })
+}
+
+fn line(stage: &Stage) -> String {
+    format!("`{}` {}{}", stage.edge.folder, stage.title, if is_final(stage) { " (point of no return)" } else { "" })
+}
+
+fn json(review: &Review) -> Value {
+    let stage =
+        |stage: &Stage| json!({ "name": stage.edge.folder, "title": stage.title, "pointOfNoReturn": is_final(stage) });
+    let (stages, refusal) = match &review.stages {
+        Some(Stages::Planned(plan)) => (plan.stages.iter().map(stage).collect(), None),
+        Some(Stages::Refused(reason)) => (Vec::new(), Some(visible(reason))),
+        Some(Stages::Unknown) | None => (Vec::new(), None),
+    };
+    json!({
+        "namespace": visible(&review.platform.namespace),
+        "name": visible(&review.platform.name),
+        "needsStages": review.stages.is_some(),
+        "stages": stages,
+        "noPlan": refusal,
+        "runner": review.has_runner,
+        "accepted": review.accepted.iter().map(|(key, text)| json!({ "key": key, "message": visible(text) })).collect::<Vec<_>>(),
+        "toAccept": review.to_accept.as_ref().map(|(_, yaml)| visible_lines(yaml)),
+    })
+}
