@@ -12,7 +12,7 @@ use super::origin::{Origins, PlatformId, Rendered};
 use crate::cli::{Diff, Input, Side};
 use crate::commands::input::{platform, tree_of, wrong_flag};
 use crate::commands::{Failure, exceptions, files};
-use crate::manifest::{drop_marks, is_carried_values, reloads};
+use crate::manifest::{drop_marks, is_carried_values, is_runner, reloads};
 use crate::pipeline::manifests;
 use crate::render::Templates;
 
@@ -145,6 +145,8 @@ impl SideReader<'_> {
                     let namespace = value["metadata"]["namespace"].as_str().unwrap_or(&self.args.namespace);
                     contents.origins.insert(PlatformId::of(namespace, &value), Rendered::Carried(value));
                 }
+                // Each commit replaces them, and they are no part of the platform.
+                None if is_runner(&value) => {}
                 None => {
                     let origin = Origin { source: source.clone(), span: Some(resource.node.span) };
                     contents.objects.push(self.object(value, origin));

@@ -44,9 +44,7 @@ pub fn needed(diff: &Diff, sides: Option<[&Side; 2]>, accepted: &[String]) -> Op
     let (templates, exceptions) = (&Templates::default(), &Exceptions::new(env!("CARGO_PKG_NAME")));
     let request = Request { templates, exceptions, accepted, cleans_up: false };
     match plan::change(old, new, &request) {
-        Ok(written) if written.plan.stages.len() > 1 || written.plan.stages.iter().any(is_special) => {
-            Some(Stages::Planned(written.plan))
-        }
+        Ok(written) if written.plan.has_stages() => Some(Stages::Planned(written.plan)),
         // The carried values lack the topics, whose replicas may need a stage.
         Ok(_) => is_needed.then_some(Stages::Unknown),
         Err(_) if !is_needed => None,
@@ -57,13 +55,6 @@ pub fn needed(diff: &Diff, sides: Option<[&Side; 2]>, accepted: &[String]) -> Op
             Some(Stages::Refused(error.map(|error| format!("{}; {}", error.sentence, error.fix)).unwrap_or_default()))
         }
     }
-}
-
-/// True if a plain apply does not do what the stage does.
-fn is_special(stage: &format::Stage) -> bool {
-    let is_plain =
-        |action: &Action| matches!(action, Action::Apply { .. } | Action::Prune { .. } | Action::Wait { .. });
-    !stage.edge.actions.iter().all(is_plain)
 }
 
 /// Rewrites the risks and refusals of a platform's change for which there is a plan.
