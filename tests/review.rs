@@ -50,6 +50,19 @@ fn a_point_of_no_return_is_a_risk_that_the_values_accept_for_one_version() {
 }
 
 #[test]
+fn each_stage_without_a_rollback_is_a_risk_until_it_has_run() {
+    for (old, new, rule) in [
+        ("platform: { version: 7.8.0 }", "platform: { version: 7.9.2 }", Some("protocol")),
+        ("", "kraft: { quorum: upgrade }", Some("quorum-upgrade")),
+        ("kraft: { quorum: upgrade }", "kraft: { quorum: dynamic }", None),
+        (UPGRADE, &format!("{UPGRADE}; kafka: {{ config: {{ num.io.threads: 9 }} }}"), None),
+    ] {
+        let accept = to_paste(&diff(&values(old), &values(new), &[]));
+        assert!(rule.map_or(accept.is_empty(), |rule| accept.contains(&format!("  {rule}-"))), "{new}: {accept}");
+    }
+}
+
+#[test]
 fn an_acceptance_is_for_one_risk_in_one_change() {
     let topics = |text: &str| values(&format!("topics: {{ {text} }}"));
     let (old, new) = (topics("a: {}, b: {}"), topics("a: { state: absent }, b: {}"));

@@ -4,12 +4,13 @@ use serde_json::{Value, json};
 
 use crate::support::binary::{Folder, project};
 
-/// Returns the rules and sentences of all risks between two files.
+/// Returns the rules and sentences of all risks between two files, without the points of no return, which `review` tests.
 fn risks(folder: &Folder, old: &str, new: &str) -> Vec<(String, String)> {
     let run = folder.run(&["diff", old, new, "--namespace", "kafka", "-o", "json"]);
     assert!(run.code < 2, "{}", run.stderr);
     let report: Value = serde_json::from_str(&run.stdout).expect("JSON");
     let risks = report["risks"].as_array().expect("a list").iter();
+    let risks = risks.filter(|risk| !risk["message"].to_string().contains("is a point of no return"));
     risks.map(|risk| (risk["rule"].as_str().unwrap().to_owned(), risk["message"].to_string())).collect()
 }
 
@@ -39,7 +40,7 @@ const RISKS: &[(&str, &str, &str, &str)] = &[
     ("", "kraft: { nodeIds: { first: 100 } }", "node-ids", "controllers 9990 to 9992"),
     ("", "kraft: { replicas: 5 }", "metadata-quorum", "from 3 to 5 controllers"),
     ("", "kraft: { replicas: 1 }", "metadata-quorum stale-controller", "from 3 to 1 controllers"),
-    ("", "kraft: { quorum: dynamic }", "metadata-quorum quorum-upgrade", "Kafka must know that first"),
+    ("", "kraft: { quorum: dynamic }", "metadata-quorum", "Kafka must know that first"),
     (
         "kraft: { quorum: dynamic, replicas: 5 }",
         "kraft: { quorum: dynamic }",

@@ -86,7 +86,8 @@ fn names_add_no_markup_and_no_commands() {
         ("b.avsc", "\"string\""),
     ];
     let run = Folder::with(&files).run(&["diff", "old.yaml", "new.yaml", "-o", "markdown"]);
-    let risk = run.stdout.lines().find(|line| line.contains("incompatible-schema")).expect("a risk");
+    let risk = run.stdout.lines().find(|line| line.contains("`incompatible-schema`")).expect("a risk");
+    assert!(run.stdout.contains("```yaml\naccept:\n  incompatible-schema-"), "the line to paste is in a fence");
     assert!(risk.contains(r"\<h1\>Fine") && !risk.contains("<h1>"), "{risk}");
     let folder = Folder::with(&[("my apps;id/kustomization.yaml", "resources: []\n")]);
     assert!(folder.run(&["validate", "."]).stderr.contains("kubectl kustomize './my apps;id' |"));

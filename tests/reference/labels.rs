@@ -122,7 +122,7 @@ const ANNOTATIONS: &[Entry] = &[
         "cpgen names the Application, and keeps the annotation.",
     ],
     ["argocd.argoproj.io/instance", "what Argo CD applies", "The same, as a label."],
-    ["argocd.argoproj.io/hook-delete-policy", "provisioning Jobs", "`BeforeHookCreation`"],
+    ["argocd.argoproj.io/hook-delete-policy", "provisioning Jobs, and the runner", "`BeforeHookCreation`"],
     [
         "kustomize.toolkit.fluxcd.io/substitute",
         "ConfigMaps with `${...}`",

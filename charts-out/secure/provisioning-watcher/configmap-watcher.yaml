@@ -299,4 +299,4 @@ data:
       fi
       export "$name=$options"
     }
-  checksum: d2cd9b5add09e55debba4e5223c6b343
+  checksum: "4dbbe7da5ae17cafb7ed407f4132f4e7"

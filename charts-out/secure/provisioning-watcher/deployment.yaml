@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: d2cd9b5add09e55debba4e5223c6b343
+        cpgen.dev/config-checksum: "4dbbe7da5ae17cafb7ed407f4132f4e7"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

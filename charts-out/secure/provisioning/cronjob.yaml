@@ -25,6 +25,7 @@ spec:
     spec:
       backoffLimit: 0
       ttlSecondsAfterFinished: 86400
+      activeDeadlineSeconds: 7200
       template:
         metadata:
           labels:
@@ -135,16 +136,19 @@ spec:
                   items:
                   - key: ca.crt
                     path: orders-kafka-tls/ca.crt
+                  optional: true
               - secret:
                   name: orders-logins
                   items:
                   - key: connect
                     path: orders-logins/connect
+                  optional: true
               - secret:
                   name: orders-logins
                   items:
                   - key: schema-registry
                     path: orders-logins/schema-registry
+                  optional: true
           - name: state
             projected:
               sources:

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-e4132ac631
+  name: orders-provisioning-f4e5ce1d6c
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -18,6 +18,7 @@ metadata:
 spec:
   backoffLimit: 6
   ttlSecondsAfterFinished: 86400
+  activeDeadlineSeconds: 7200
   template:
     metadata:
       labels:
@@ -27,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "9a9a64257be1ded2726898b03c47fc6e"
+        cpgen.dev/config-checksum: a3636a519b4e7b48742a100f22d35e49
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -127,16 +128,19 @@ spec:
               items:
               - key: ca.crt
                 path: orders-kafka-tls/ca.crt
+              optional: true
           - secret:
               name: orders-logins
               items:
               - key: connect
                 path: orders-logins/connect
+              optional: true
           - secret:
               name: orders-logins
               items:
               - key: schema-registry
                 path: orders-logins/schema-registry
+              optional: true
       - name: state
         projected:
           sources:
