@@ -620,3 +620,18 @@ fn the_last_broker_of_a_deleted_platform_waits_for_nobody() {
         assert_eq!(stop.status().unwrap().code(), Some(if waits { 99 } else { 0 }), "{running}");
     }
 }
+
+#[test]
+fn combined_nodes_of_a_planned_stop_wait_for_their_common_second() {
+    for (is_combined, second, waits) in [(true, u32::MAX, true), (true, 1, false), (false, u32::MAX, false)] {
+        let pod = Pod::new();
+        pod.0.write("etc/live/jolokia.sh", "is_open() { :; }\nsleep() { exit 99; }\n");
+        pod.0.write("etc/live/stop-until", u32::MAX.to_string());
+        pod.0.write("etc/live/stop-at", second.to_string());
+        if is_combined {
+            pod.0.write("etc/live/members", "orders-kafka-2.h:1\n");
+        }
+        let mut stop = pod.bash(&["kafka/stop.sh"], &[("CPGEN_READY_PORT", "1"), ("CPGEN_HOLD_SECONDS", "180")]);
+        assert_eq!(stop.status().unwrap().code(), Some(if waits { 99 } else { 0 }), "{is_combined} {second}");
+    }
+}

@@ -40,7 +40,10 @@ is_turn() {
 
 is_open 127.0.0.1 "$CPGEN_READY_PORT" || { await_handler; exit; }
 [ -e /tmp/without-jolokia ] && exit 0
-is_planned_stop && exit 0
+if is_planned_stop; then
+  [ ! -f /etc/cpgen/live/members ] || stop_together
+  exit 0
+fi
 [ ! -f /etc/cpgen/live/members ] || . /etc/cpgen/live/majority.sh
 turn=0 turns=1 quiet=0
 [ ! -f /etc/cpgen/live/turn ] || read -r turn turns quiet </etc/cpgen/live/turn

@@ -111,9 +111,8 @@ final class Backup {
     private long takeWhileStopped(String description) throws InterruptedException {
         boolean isTaken = false;
         try {
-            downtime.announce(spec.key, name);
             long begin = System.nanoTime();
-            downtime.stop();
+            downtime.stop(spec.key, name);
             for (String pvc : spec.pvcs) api.send("POST", SNAPSHOTS, snapshot(pvc));
             awaitCut();
             downtime.checkStopped();

@@ -21,8 +21,8 @@ final class Downtime {
 
     private static final Duration STOP_LIMIT = Duration.ofMinutes(15);
     private static final String SETS = "apis/apps/v1:statefulsets/";
-    /** The file with the time until which the preStop hooks do not wait for other nodes. */
-    private static final String FLAG = "stop-until";
+    /** The time for the kubelets to fetch a ConfigMap, and then the time for all of them to start their preStop hooks. */
+    private static final Duration NOTICE = Duration.ofSeconds(8);
 
     /** One StatefulSet. */
     public static final class Workload {
@@ -66,18 +66,20 @@ final class Downtime {
         return spec;
     }
 
-    /** Tells the pods that all of them will stop. A changed pod makes its kubelet fetch the ConfigMap at once. */
-    void announce(String key, String backup) throws IOException, InterruptedException {
-        for (Workload set : all) {
-            flag(set, Long.toString(Instant.now().plus(STOP_LIMIT).getEpochSecond()));
+    /** Tells the pods of a wave that all of them will stop. A changed pod makes its kubelet fetch the ConfigMap at once. */
+    private void announce(List<Workload> wave, String key, String backup) throws IOException, InterruptedException {
+        Instant stop = Instant.now().plus(NOTICE.multipliedBy(2));
+        for (Workload set : wave) {
+            flag(set, stop);
             for (int at = 0; at < set.replicas; at++)
                 api.send("PATCH", pod(set, at), Map.of("metadata", Map.of("annotations", Map.of(key, backup))));
         }
-        Shutdown.sleep(5000);
+        Shutdown.sleep(NOTICE.toMillis());
     }
 
-    void stop() throws IOException, InterruptedException {
+    void stop(String key, String backup) throws IOException, InterruptedException {
         for (List<Workload> wave : waves) {
+            if (wave.stream().anyMatch(set -> set.liveFiles != null)) announce(wave, key, backup);
             for (Workload set : wave) {
                 // Minutes may have passed since the survey.
                 stoppable(set);
@@ -127,9 +129,16 @@ final class Downtime {
                 .isMissingNode()) throw new IOException("there is no StatefulSet " + set.name);
     }
 
-    private void flag(Workload set, String text) throws IOException, InterruptedException {
+    /** Writes the files that stopping.sh reads, or removes them if {@code stop} is null. */
+    private void flag(Workload set, Instant stop) throws IOException, InterruptedException {
         ObjectNode patch = Json.MAPPER.createObjectNode();
-        patch.putObject("data").put(FLAG, text);
+        patch.putObject("data")
+                .put("stop-at", stop == null ? null : Long.toString(stop.getEpochSecond()))
+                .put(
+                        "stop-until",
+                        stop == null
+                                ? null
+                                : Long.toString(stop.plus(STOP_LIMIT).getEpochSecond()));
         if (set.liveFiles != null) api.send("PATCH", "api/v1:configmaps/" + set.liveFiles, patch);
     }
 
