@@ -19,6 +19,13 @@ pub fn has(object: &Value, condition: &str) -> bool {
     items(&object["status"], "conditions").any(|entry| entry["type"] == condition && entry["status"] == "True")
 }
 
+/// True if a pod has done the work of a Job. The Job is `Complete` only when its other pods are gone too, and a pod on a lost
+/// node stays.
+pub fn has_succeeded(job: &Value) -> bool {
+    has(job, "Complete")
+        || job["status"]["succeeded"].as_u64() >= Some(job["spec"]["completions"].as_u64().unwrap_or(1))
+}
+
 /// True if the status is that of the current spec.
 pub fn is_observed(object: &Value) -> bool {
     object["status"]["observedGeneration"].as_u64() >= object["metadata"]["generation"].as_u64()
@@ -28,7 +35,7 @@ pub fn is_observed(object: &Value) -> bool {
 pub fn of(object: &Value, needs_all: bool) -> Rollout {
     let count = |field: &str| object["status"][field].as_u64().unwrap_or(0);
     if object["kind"] == "Job" {
-        let (is_complete, has_failed) = (has(object, "Complete"), has(object, "Failed"));
+        let (is_complete, has_failed) = (has_succeeded(object), has(object, "Failed"));
         let text = match () {
             () if is_complete => "complete".to_owned(),
             () if has_failed => "failed".to_owned(),

@@ -51,7 +51,7 @@ fn check_by_hand(cluster: &Cluster, platform: &Platform) -> Result<()> {
     Ok(())
 }
 
-fn delete(cluster: &Cluster, platform: &Platform) -> Result<()> {
+pub fn delete(cluster: &Cluster, platform: &Platform) -> Result<()> {
     let here = &platform.namespace;
     let script = format!(
         "kubectl delete statefulsets,deployments,jobs --all -n {here} --cascade=orphan
@@ -81,7 +81,7 @@ fn cut_off_the_job(cluster: &Cluster, platform: &Platform) -> Result<()> {
     let backup = &plan(cluster, platform, "backup", &["backup"])?;
     let others: Vec<&str> = others.iter().map(|node| node.name.as_str()).collect();
     cluster.ask(&[&["cordon"], &others[..]].concat())?;
-    let mut applier = Applier::start(cluster, &[backup])?;
+    let applier = Applier::start(cluster, &[backup])?;
     let is_down = [
         "wait",
         "statefulset/orders-kafka",
@@ -93,10 +93,7 @@ fn cut_off_the_job(cluster: &Cluster, platform: &Platform) -> Result<()> {
     cluster.ask(&is_down)?;
     victim.connect(false)?;
     cluster.ask(&[&["uncordon"], &others[..]].concat())?;
-    let verdict = applier.says(&["All replicas are in sync again", "has 2 snapshots"]);
-    // Kubernetes calls the Job complete only when its first pod is gone.
-    victim.connect(true)?;
-    verdict.and_then(|()| applier.ends(0, &[])).map(drop)
+    applier.ends(0, &["All replicas are in sync again", "has 2 snapshots"]).map(drop)
 }
 
 /// A restore fails after its first PVC, and its second run is killed. The third one keeps what is there, and creates the rest.
@@ -171,6 +168,7 @@ fn back_up_and_restore(
         "the backup has cost records: {}",
         during.reason
     );
+    ensure!(during.gap.as_secs() < 240, "a node has waited for its quorum: no writes for {:?}", during.gap);
     fs::write(cluster.folder().join("snapshots.yaml"), cluster.ask(&get)?)?;
 
     let restore = plan(cluster, platform, "restore", &["restore", "snapshots.yaml"])?;
