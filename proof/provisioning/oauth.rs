@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::site::{Process, SMALL_JAVA, Site};
 use crate::real::build::cache::{Inputs, artefact};
 use crate::real::build::command::{command, run};
-use crate::real::build::{Line, libraries, main_class};
+use crate::real::build::{Line, conda, libraries, main_class};
 use crate::support::binary::{Run, finish};
 
 const KEYCLOAK: &str = "26.7.3";
@@ -175,10 +175,5 @@ fn start_keycloak(site: &Site) -> Process {
 
 /// Returns the path of conda-forge's kcat.
 fn install_kcat() -> String {
-    let folder = artefact("kcat", Inputs::new(KCAT), |place, log| {
-        let mut create = command("micromamba");
-        create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"]);
-        run(create.arg(place.join("env")).args(KCAT.split(' ')), log)
-    });
-    format!("{}/env/bin/kcat", folder.expect("this trial needs micromamba, and conda-forge").display())
+    conda::programs("kcat", KCAT).unwrap().join("kcat").display().to_string()
 }

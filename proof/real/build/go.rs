@@ -34,7 +34,6 @@ macro_rules! module {
 
 const MODULES: &[Module] = &[
     module!("kubernetes-1.37", "k8s.io/kubernetes", &["."]),
-    module!("kubernetes-1.32", "k8s.io/kubernetes", &["."]),
     module!("oracle-1.37", "k8s.io/kubernetes", &["."]),
     module!("oracle-1.36", "k8s.io/kubernetes", &["."]),
     module!("oracle-1.35", "k8s.io/kubernetes", &["."]),

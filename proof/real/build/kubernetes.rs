@@ -10,14 +10,14 @@ use anyhow::Result;
 
 use super::cache::{Inputs, artefact};
 use super::command::output;
-use super::go;
+use super::{conda, go};
 
 /// A minor version of Kubernetes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Minor {
-    /// The newest version that can be built from its modules.
+    /// The newest version that can be built from its modules. conda-forge lacks it.
     Newest,
-    /// The oldest one.
+    /// The oldest one, from conda-forge.
     Oldest,
 }
 
@@ -38,9 +38,12 @@ impl Minor {
         }
     }
 
-    /// Returns the patch version that the module pins: `1.37.2`.
+    /// Returns the patch version: `1.37.2`.
     pub fn version(self) -> &'static str {
-        go::version(&self.folder()).unwrap_or_default()
+        match self {
+            Minor::Newest => go::version(&self.folder()).unwrap_or_default(),
+            Minor::Oldest => "1.32.3",
+        }
     }
 
     fn folder(self) -> String {
@@ -50,7 +53,10 @@ impl Minor {
 
 /// Returns the folder with kube-apiserver, kube-controller-manager, kube-scheduler, kubelet, kube-proxy and kubectl.
 pub fn kubernetes(minor: Minor) -> Result<PathBuf> {
-    let built = go::build(&minor.folder())?;
+    let built = match minor {
+        Minor::Newest => go::build(&minor.folder())?,
+        Minor::Oldest => conda::programs(&minor.folder(), &format!("kubernetes-server={0} kubernetes-client={0}", minor.version()))?,
+    };
     let Some((assets, version)) = assets() else { return Ok(built) };
     if !version.starts_with(&format!("v{}.", minor.name())) {
         return Ok(built);

@@ -4,6 +4,7 @@
 pub mod cache;
 mod classes;
 pub mod command;
+pub mod conda;
 mod debian;
 mod files;
 pub mod go;

@@ -5,7 +5,7 @@ use super::go;
 /// The name in the cache, a title for people, and the time on two cores.
 const STEPS: &[(&str, &str, &str)] = &[
     ("kubernetes-1.37", "Kubernetes", "5 minutes"),
-    ("kubernetes-1.32", "Kubernetes", "4 minutes"),
+    ("kubernetes-1.32", "Kubernetes from conda-forge", "1 minute"),
     ("oracle-1.37", "the oracle of Kubernetes", "3 minutes"),
     ("oracle-1.36", "the oracle of Kubernetes", "3 minutes"),
     ("oracle-1.35", "the oracle of Kubernetes", "3 minutes"),

@@ -9,6 +9,7 @@ mod bitnami;
 mod booting;
 mod connecting;
 mod documented;
+mod essentials;
 mod failing;
 mod failover;
 mod growing;
@@ -132,6 +133,7 @@ pub const CASES: &[&[Case]] = &[
     misfortune::CASES,
     growing::CASES,
     nodes::CASES,
+    essentials::CASES,
     planning::CASES,
     scaling::CASES,
     strict::CASES,
@@ -188,7 +190,7 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
         build::go::source_of("prometheus-operator")?;
         build::go::build("prometheus")?;
     }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("backup::")) {
+    if chosen.iter().any(|(case, _)| case.name.starts_with("backup::") || case.name == "essentials::restore") {
         build::go::source_of("snapshots")?;
     }
     Ok(())
