@@ -4,6 +4,7 @@
 mod carried;
 mod histories;
 mod lab;
+mod operating;
 mod owners;
 mod runner;
 mod second_day;

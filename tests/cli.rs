@@ -957,3 +957,23 @@ fn exit_codes_are_those_of_the_help() {
         assert_eq!(run.stdout.is_empty(), code != 0, "{args:?}");
     }
 }
+
+#[test]
+fn the_help_of_each_command_has_examples_that_parse() {
+    use clap::{CommandFactory, Parser};
+    let mut top = cpgen::cli::Cli::command();
+    top.build();
+    let commands = top.get_subcommands().flat_map(|command| command.get_subcommands().chain([command]));
+    for command in commands.filter(|command| !command.is_hide_set() && command.get_after_help().is_some()) {
+        let help = command.get_after_help().unwrap().to_string();
+        let examples: Vec<&str> = help.lines().filter(|line| line.starts_with("  cpgen ")).collect();
+        assert!(!examples.is_empty(), "{}", command.get_name());
+        for example in examples {
+            let line = example.trim().split("  ").next().unwrap().split(['|', '>']).next().unwrap();
+            cpgen::cli::Cli::try_parse_from(line.split_whitespace())
+                .unwrap_or_else(|error| panic!("{example}: {error}"));
+        }
+    }
+    let lacks = |command: &&clap::Command| !command.is_hide_set() && command.get_after_help().is_none();
+    assert_eq!(Vec::from_iter(top.get_subcommands().filter(lacks).map(clap::Command::get_name)), ["help"]);
+}

@@ -64,8 +64,11 @@ fn examples_break_their_own_rule_only() {
     let is_ours =
         |(at, rule): &(usize, Rule)| !judged.contains(rule.name) && (*at < own || rule.bad().contains("$ cpgen"));
     let (mut wrong, mut messages, mut skipped) = (Vec::new(), String::new(), 0);
-    // `tests/apply/` has a cluster for the risks of `cpgen apply`.
-    for (_, rule) in rules().enumerate().filter(is_ours).filter(|(_, rule)| !rule.bad().contains("$ cpgen apply")) {
+    // `tests/apply/` has a cluster for the risks of these commands.
+    let needs_cluster = |example: &str| {
+        ["apply", "rollback", "restart"].iter().any(|verb| example.contains(&format!("$ cpgen {verb}")))
+    };
+    for (_, rule) in rules().enumerate().filter(is_ours).filter(|(_, rule)| !needs_cluster(&rule.bad())) {
         let (Some(bad), Some(good)) = (run(&rule.bad()), run(&rule.good())) else {
             skipped += 1;
             continue;

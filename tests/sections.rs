@@ -122,6 +122,9 @@ fn naming() -> Vec<Case> {
                 .is_some_and(|all| all.matches(".shop.svc.own.domain:").count() == 3)
         })
         .with(json!({ "namespace": "shop" })),
+        case(json!({ "kubernetes": { "cluster": "https://k8s.example.com" } }), |o| {
+            o.file("orders-rendered-values", "cluster") == "https://k8s.example.com"
+        }),
         case(json!({ "kubernetes": { "mesh": "istio" } }), |o| {
             pods(o, |template| template["metadata"]["annotations"]["sidecar.istio.io/nativeSidecar"] == "true")
         }),

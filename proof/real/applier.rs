@@ -22,10 +22,15 @@ pub struct Applier {
 impl Applier {
     /// Starts `cpgen apply --yes` with these arguments.
     pub fn start(cluster: &Cluster, arguments: &[&str]) -> Result<Applier> {
+        Applier::command(cluster, "apply", arguments)
+    }
+
+    /// The same for `rollback`, `restart` and `uninstall`.
+    pub fn command(cluster: &Cluster, verb: &str, arguments: &[&str]) -> Result<Applier> {
         static RUNS: AtomicU32 = AtomicU32::new(1);
         let log = cluster.folder().join(format!("logs/apply-{:02}.log", RUNS.fetch_add(1, Ordering::Relaxed)));
         let mut command = cluster.command(env!("CARGO_BIN_EXE_cpgen"))?;
-        command.args(["apply", "--yes"]).args(arguments).current_dir(cluster.folder()).stdin(Stdio::null());
+        command.args([verb, "--yes"]).args(arguments).current_dir(cluster.folder()).stdin(Stdio::null());
         if !arguments.contains(&"--timeout") {
             command.args(["--timeout", "6m"]);
         }

@@ -279,6 +279,19 @@ pub struct Acknowledged {
     pub reason: String,
     /// The longest time between two acknowledgements.
     pub gap: Duration,
+    /// The number of each record, with the time of its acknowledgement in milliseconds.
+    times: Vec<(u64, u64)>,
+}
+
+impl Acknowledged {
+    /// Returns how much longer the slowest write took than the median one, if `rate` records were sent each second. The first
+    /// five seconds, in which the producer connects, do not count.
+    pub fn slowest(&self, rate: u64) -> Duration {
+        let later = self.times.iter().filter(|(number, _)| *number >= 5 * rate);
+        let mut offsets: Vec<u64> = later.map(|(number, time)| time - number * 1000 / rate).collect();
+        offsets.sort_unstable();
+        Duration::from_millis(offsets.last().map_or(0, |last| last - offsets[offsets.len() / 2]))
+    }
 }
 
 impl Producer {
@@ -315,6 +328,8 @@ fn acknowledged(log: &Path) -> Result<Acknowledged> {
                 let now = event["timestamp"].as_u64().unwrap_or_default();
                 all.gap = all.gap.max(Duration::from_millis(now.saturating_sub(last.unwrap_or(now))));
                 last = Some(now);
+                let number = event["value"].as_str().and_then(|value| value.rsplit('.').next()?.parse::<u64>().ok());
+                all.times.extend(number.map(|number| (number, now)));
             }
             Some("producer_send_error") => {
                 if all.failed == 0 {

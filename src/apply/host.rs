@@ -18,6 +18,9 @@ pub trait Host: Sync {
     /// Returns the time since some fixed moment.
     fn now(&self) -> Duration;
 
+    /// Returns the seconds since 1970.
+    fn unix_time(&self) -> i64;
+
     /// Lets time pass.
     fn sleep(&self, time: Duration);
 
@@ -67,6 +70,10 @@ fn host_name() -> String {
 impl Host for System {
     fn now(&self) -> Duration {
         self.started.elapsed()
+    }
+
+    fn unix_time(&self) -> i64 {
+        time::OffsetDateTime::now_utc().unix_timestamp()
     }
 
     fn sleep(&self, time: Duration) {

@@ -6,26 +6,36 @@
 //! | decide | [`start`] finds the values that run, [`route`] the legs of a plan that remain, [`preflight`] the objections to a leg, and [`steps`] its steps | no |
 //! | execute | [`execute`] runs steps, and [`wait`] waits for their results | yes |
 //!
+//! [`task`] has the commands that need no values: [`rollback`], [`restart`] and [`uninstall`]. [`revisions`] writes the history.
+//!
 //! [`run`] is the loop over these, and has the invariants. The cluster is a [`crate::cluster::Kubectl`] and the machine a
 //! [`Host`], so that the tests run whole histories in memory.
 
+mod binding;
 mod console;
 mod execute;
 mod fields;
 mod host;
 mod inventory;
 mod lease;
+mod live;
 mod packing;
 mod preflight;
 mod record;
+mod removal;
 mod requirements;
+mod restart;
+mod revisions;
 pub(crate) mod risks;
+mod rollback;
 mod route;
 mod run;
 pub(crate) mod runner;
 mod session;
 mod start;
 mod steps;
+mod task;
+mod uninstall;
 mod wait;
 mod wish;
 
@@ -40,6 +50,9 @@ use crate::plan::format::Plan;
 
 pub use host::Host;
 pub(crate) use host::System;
+pub(crate) use live::{LiveValues, live_values, revision_values};
+pub(crate) use session::KINDS;
+pub(crate) use task::{Task, locate, perform};
 pub(crate) use wish::{Wish, apply};
 
 /// The flags of `cpgen apply`.

@@ -7,6 +7,8 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+/// A ConfigMap holds 1 MiB, and the text of base64 is a third longer.
+pub const MOST_PACKED: usize = 1_300_000;
 const MOST_UNPACKED: usize = 1 << 30;
 
 pub fn pack(content: &impl Serialize) -> String {

@@ -4,14 +4,11 @@
 
 use std::collections::BTreeSet;
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
-use miniz_oxide::deflate::compress_to_vec;
-use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
+use super::packing::{MOST_PACKED, pack, unpack};
 use super::{Error, Result};
 use crate::cluster::ObjectRef;
 use crate::manifest::json::text;
@@ -19,9 +16,6 @@ use crate::observe::record::{LABEL, name};
 use crate::plan::Saved;
 
 const FORMAT: &str = "1";
-/// A ConfigMap holds 1 MiB.
-const MOST_BYTES: usize = 1_000_000;
-const MOST_UNPACKED: usize = 1 << 30;
 
 #[derive(Clone, Default, Deserialize, Serialize)]
 #[serde(default, rename_all = "camelCase")]
@@ -94,18 +88,15 @@ impl Record {
         if text(config_map, "/data/format") != FORMAT {
             return Err(Error::Stopped(format!("a newer cpgen has written ConfigMap {name}; use that version")));
         }
-        let packed = STANDARD.decode(text(config_map, "/binaryData/record")).ok();
-        let json = packed.and_then(|packed| decompress_to_vec_with_limit(&packed, MOST_UNPACKED).ok());
-        json.and_then(|json| serde_json::from_slice(&json).ok())
+        unpack(text(config_map, "/binaryData/record"))
             .ok_or_else(|| Error::Stopped(format!("ConfigMap {name} is broken; delete it, and run the same command")))
     }
 
     pub fn config_map(&self, platform: &str) -> Value {
-        let pack = |record: &Record| compress_to_vec(&serde_json::to_vec(record).unwrap_or_default(), 3);
         let mut packed = pack(self);
         // Without its values, the next run plans from those that the manifests carry.
         for keeps_origin in [true, false] {
-            if packed.len() > MOST_BYTES {
+            if packed.len() > MOST_PACKED {
                 let smaller = |progress: Progress| Progress {
                     origin: progress.origin.filter(|_| keeps_origin),
                     target: None,
@@ -122,7 +113,7 @@ impl Record {
             "kind": "ConfigMap",
             "metadata": { "name": name(platform), "labels": { LABEL: platform } },
             "data": { "format": FORMAT, "stage": stage, "resume": resume },
-            "binaryData": { "record": STANDARD.encode(packed) },
+            "binaryData": { "record": packed },
         })
     }
 
@@ -144,20 +135,29 @@ impl Record {
 }
 
 impl Progress {
-    /// Returns the command that goes on in the direction that the plan has taken.
+    /// Returns the command that undoes the plan. Only `cpgen apply` has a flag for that.
+    pub fn undo(&self) -> Option<String> {
+        self.command.starts_with("cpgen apply ").then(|| format!("{} --rollback", self.command))
+    }
+
+    /// Returns the command that goes on in the direction that the plan has taken. Empty if it is not known.
     fn resume(&self) -> String {
-        let is_back = matches!(self.state, State::RollingBack(_)) && !self.command.is_empty();
-        format!("{}{}", self.command, if is_back { " --rollback" } else { "" })
+        match self.state {
+            State::RollingBack(_) => self.undo().unwrap_or_default(),
+            _ => self.command.clone(),
+        }
     }
 
     /// Says how far the plan has come, and names only commands that lead on from there.
     pub fn describe(&self) -> String {
         let Progress { folder, command, .. } = self;
         let ways = match self.state {
-            _ if command.is_empty() => "the command that began it finishes it".to_owned(),
+            _ if self.resume().is_empty() => "the command that began it finishes it".to_owned(),
             State::RollingBack(_) => format!("`{}` finishes its rollback", self.resume()),
-            _ if self.can_roll_back => format!("`{command}` finishes it, and `{command} --rollback` undoes that stage"),
-            _ => format!("`{command}` finishes it"),
+            _ => match self.undo().filter(|_| self.can_roll_back) {
+                Some(undo) => format!("`{command}` finishes it, and `{undo}` undoes that stage"),
+                None => format!("`{command}` finishes it"),
+            },
         };
         format!("another plan has got as far as {folder}; {ways}")
     }

@@ -10,6 +10,8 @@
 //! - "complete" means that all objects are applied, the others are pruned, and all rollouts and Jobs have been seen to end.
 //! - Nothing here asks Kafka for a permission. Only Jobs of stages do, so repairs and rollbacks work while it is down.
 
+use std::collections::BTreeSet;
+
 use kube_verdict::diff::{Fate, Status, report};
 
 use super::inventory::{Inventory, carried, values_of};
@@ -19,21 +21,28 @@ use super::route::{Ending, Leg, Route};
 use super::session::Session;
 use super::steps::{self, Step};
 use super::{Error, Result, listed, shortened, start};
+use crate::change::risks::is_point_of_no_return;
 use crate::cluster::{Cascade, ObjectRef};
 use crate::manifest::Object;
 use crate::observe;
+use crate::observe::history::Outcome;
+use crate::plan::format::Stage;
 use crate::plan::{self, Request, of_id};
 
 const UNEVEN: &str = "note: finished moves stay, so the brokers may be uneven; `cpgen plan rebalance` evens them out";
 
 impl Session<'_> {
     pub(super) fn travel(&mut self, route: &Route) -> Result<()> {
+        self.take(route).inspect_err(|_| self.end_revision(Outcome::Stopped))
+    }
+
+    fn take(&mut self, route: &Route) -> Result<()> {
         if !route.introduction.is_empty() {
             self.console.say(&route.introduction);
         }
         self.console.object(route.legs.iter().flat_map(|leg| preflight::planned(leg.edge)));
-        for (number, leg) in route.legs.iter().enumerate() {
-            self.cross(leg, number == 0)?;
+        for number in 0..route.legs.len() {
+            self.cross(route, number)?;
             if self.options.is_dry_run {
                 return self.conclude();
             }
@@ -57,12 +66,13 @@ impl Session<'_> {
         }
     }
 
-    fn conclude(&self) -> Result<()> {
+    pub(super) fn conclude(&self) -> Result<()> {
         self.console.say(if self.options.is_dry_run { "dry run: nothing has been changed" } else { "complete" });
         Ok(())
     }
 
-    fn cross(&mut self, leg: &Leg, is_first: bool) -> Result<()> {
+    fn cross(&mut self, route: &Route, number: usize) -> Result<()> {
+        let (leg, is_first) = (&route.legs[number], number == 0);
         if !leg.heading.is_empty() {
             self.console.say(&leg.heading);
         }
@@ -70,6 +80,9 @@ impl Session<'_> {
         let inventory = Inventory::new(&observation, &self.terms, leg.wanted());
         let situation = Situation::new(leg, &inventory);
         let mut objections = preflight::objections(&situation, &self.record)?;
+        let names = objections.iter().map(|objection| objection.name.as_str()).chain(leg.no_return.map(Stage::name));
+        let passed =
+            Vec::from_iter(BTreeSet::from_iter(names.filter(|name| is_point_of_no_return(name)).map(str::to_owned)));
         // A point of no return can also be accepted by its folder.
         if let Some(stage) = leg.no_return.filter(|stage| self.console.is_accepted(&stage.edge.folder)) {
             objections.retain(|objection| objection.name != stage.name());
@@ -91,6 +104,7 @@ impl Session<'_> {
             match step {
                 Step::Remember(objects) => self.remember(objects)?,
                 Step::Begin(objects) => {
+                    self.begin_revision(route, inventory.own().next().is_none(), &passed);
                     self.record.progress.clone_from(&leg.progress[0]);
                     self.record.carried = [before.clone(), after.clone()].into();
                     self.record.objects.clone_from(objects);
@@ -109,6 +123,9 @@ impl Session<'_> {
                 Step::CancelMoves(jobs) => self.cancel_moves(jobs)?,
                 _ => self.execute(step, &inventory.mode)?,
             }
+        }
+        if number + 1 == route.legs.len() {
+            self.end_revision(Outcome::Complete);
         }
         self.record.progress.clone_from(&leg.progress[1]);
         // The folders of older versions lack the values at their start.
@@ -209,7 +226,7 @@ fn way_back(leg: &Leg) -> Option<String> {
     match &leg.progress[0] {
         _ if leg.is_rollback || leg.no_return.is_some() => None,
         Some(progress) if progress.can_roll_back && leg.values[0] != leg.values[1] => {
-            Some(format!("stop this run, and run `{} --rollback`", progress.command))
+            progress.undo().map(|undo| format!("stop this run, and run `{undo}`"))
         }
         _ => Some("stop this run, and apply the earlier values".to_owned()),
     }

@@ -14,6 +14,7 @@ use crate::cluster::{ApplyMode, ErrorKind, Kubectl, ObjectRef, Query};
 use crate::manifest::Object;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::Observation;
+use crate::observe::history::Revision;
 use crate::plan::{Request, Side};
 
 /// The kinds that built-in templates render in a namespace.
@@ -48,6 +49,12 @@ pub struct Session<'a> {
     pub wanted: Option<Side>,
     /// What Kubernetes goes on with if the run ends now. `None` while it has changed nothing.
     pub aftermath: Option<String>,
+    /// What the same command does after that.
+    pub sequel: &'static str,
+    /// The revision that this run leads to, once it has changed something.
+    pub revision: Option<Revision>,
+    /// The revision whose values `cpgen rollback` has taken.
+    pub rollback_to: Option<u64>,
     /// How the user undoes the leg that runs.
     pub way_back: Option<String>,
     /// The record as the cluster has it.
@@ -87,6 +94,9 @@ pub fn open(
         record: Record::default(),
         wanted: None,
         aftermath: None,
+        sequel: "the same command continues",
+        revision: None,
+        rollback_to: None,
         way_back: None,
         stored: None,
         lease: (!options.is_dry_run).then_some(lease),
@@ -117,7 +127,8 @@ fn namespace(context: Context, objects: &[Object]) -> Result<String> {
 
 impl Session<'_> {
     fn begin(&mut self, objects: &[Object]) -> Result<()> {
-        if !self.options.is_rollback {
+        self.check_cluster(objects)?;
+        if !self.options.is_rollback && !objects.is_empty() {
             requirements::check(self.kubectl, self.namespace, objects, &mut self.console)?;
         }
         self.lease.map_or(Ok(()), |lease| lease.take(&self.console))?;
@@ -140,9 +151,13 @@ impl Session<'_> {
 
     fn interruption(&self) -> Error {
         Error::Interrupted(match &self.aftermath {
-            Some(aftermath) => format!("{aftermath}. The lock is free, and the same command continues"),
+            Some(aftermath) => format!("{aftermath}. The lock is free, and {}", self.sequel),
             None => "this run has changed nothing".to_owned(),
         })
+    }
+
+    pub fn has_record(&self) -> bool {
+        self.stored.is_some()
     }
 
     pub fn save(&mut self) -> Result<()> {

@@ -34,7 +34,7 @@ const OUTAGE: Duration = Duration::from_secs(60);
 const CRASHES: u64 = 3;
 
 /// What one look at the cluster has found.
-enum Look {
+pub(super) enum Look {
     Complete,
     /// `state` changes whenever there is progress. The next look is due after `again`, even if the watch reports nothing.
     Waiting {
@@ -45,16 +45,20 @@ enum Look {
 
 /// What a look is asked for.
 #[derive(Clone, Copy)]
-struct Turn {
+pub(super) struct Turn {
     /// The time since the wait began.
     waited: Duration,
     /// True if it shall say why there is no progress.
-    explains: bool,
+    pub explains: bool,
 }
 
 impl Session<'_> {
     /// Looks until something is complete. It gives up when nothing has changed for a long time.
-    fn until(&mut self, watched: Option<&Query>, mut look: impl FnMut(&mut Self, Turn) -> Result<Look>) -> Result<()> {
+    pub(super) fn until(
+        &mut self,
+        watched: Option<&Query>,
+        mut look: impl FnMut(&mut Self, Turn) -> Result<Look>,
+    ) -> Result<()> {
         let (host, timeout) = (self.host, self.options.idle_timeout);
         let begin = host.now();
         let (mut known, mut changed, mut answered) = (None, begin, begin);

@@ -21,6 +21,7 @@ use kube_verdict::source::Findings;
 pub use entries::name_entries;
 use replication::{Shift, Shifts};
 use state::State;
+pub(crate) use state::{SECTIONS, is_state_file, plain};
 
 use crate::model::component::provisioning::{COMPONENT, WATCHER};
 use crate::model::resolved::STAGE_LABEL;

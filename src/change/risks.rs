@@ -80,10 +80,13 @@ const REGISTRY: [(Class, &[&str]); 6] = [
             "dynamic-config",
             FOREIGN_OBJECT,
             MISSING_REQUIREMENT,
+            NEWER_TOPIC,
             OTHER_OWNER,
+            REVIVED_USER,
             "tiered-backup",
             UNCHECKED_REQUIREMENT,
             UNEXPECTED_STATE,
+            UNHEALTHY,
             "unknown-quorum",
             UNSTAGED,
         ],
@@ -98,9 +101,12 @@ pub const ABANDONED_PLAN: &str = "abandoned-plan";
 pub const DELETE_PVC: &str = "delete-pvc";
 pub const FOREIGN_OBJECT: &str = "foreign-object";
 pub const MISSING_REQUIREMENT: &str = "missing-requirement";
+pub const NEWER_TOPIC: &str = "newer-topic";
 pub const OTHER_OWNER: &str = "other-owner";
+pub const REVIVED_USER: &str = "revived-user";
 pub const UNCHECKED_REQUIREMENT: &str = "unchecked-requirement";
 pub const UNEXPECTED_STATE: &str = "unexpected-state";
+pub const UNHEALTHY: &str = "unhealthy";
 pub const UNSTAGED: &str = "unstaged";
 
 fn class(name: &str) -> Option<Class> {

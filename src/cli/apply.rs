@@ -16,7 +16,7 @@ Examples:
 
 #[cfg_attr(doc, doc = "`cpgen apply`.")]
 #[derive(Args, Debug)]
-#[command(after_long_help = EXAMPLES)]
+#[command(after_help = EXAMPLES)]
 pub struct Apply {
     /// A folder of `cpgen plan`, one stage in it, or a folder of `cpgen render`. Without it, the values are applied.
     #[arg(value_name = "DIR", conflicts_with_all = ["files", "name", "set", "set_string", "set_json", "set_file", "templates"])]
@@ -31,31 +31,31 @@ pub struct Apply {
     #[arg(long, value_name = "DIR")]
     pub templates: Option<PathBuf>,
     /// The context of kubectl. The default is the current one.
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", help_heading = "Cluster")]
     pub context: Option<String>,
     /// The kubeconfig of kubectl.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Cluster")]
     pub kubeconfig: Option<PathBuf>,
     /// Ask nothing. A risk or a point of no return still stops the run unless you accept it.
-    #[arg(short, long)]
+    #[arg(short, long, help_heading = "Safety")]
     pub yes: bool,
     /// Go on in spite of this risk, or past this point of no return. Repeat it for several.
-    #[arg(long, value_name = "RULE|STAGE", value_delimiter = ',')]
+    #[arg(long, value_name = "RULE|STAGE", value_delimiter = ',', help_heading = "Safety")]
     pub accept: Vec<String>,
     /// Check everything and show the next changes, but change nothing.
-    #[arg(long)]
+    #[arg(long, help_heading = "Safety")]
     pub dry_run: bool,
     /// Roll back the stages of the plan that have run, the latest first.
     #[arg(long)]
     pub rollback: bool,
     /// Use server-side apply. It is used anyway for a platform that has been applied so.
-    #[arg(long)]
+    #[arg(long, help_heading = "Cluster")]
     pub server_side: bool,
     /// Give up after this long without progress: `90s`, `30m`, `2h`.
-    #[arg(long, value_name = "DURATION", default_value = "30m", value_parser = duration)]
+    #[arg(long, value_name = "DURATION", default_value = "30m", value_parser = duration, help_heading = "Safety")]
     pub timeout: Duration,
     /// Apply as this field manager, such as `kustomize-controller`. The default is kubectl's own name.
-    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new(), help_heading = "Cluster")]
     pub field_manager: Option<String>,
     /// Be the GitOps runner of this platform, which finds its values in the cluster.
     #[arg(long, hide = true, value_name = "NAME", requires = "runner_id", conflicts_with_all = ["folder", "files", "accept", "dry_run", "rollback"])]
@@ -64,7 +64,7 @@ pub struct Apply {
     #[arg(long, hide = true, value_name = "ID", requires = "runner")]
     pub(crate) runner_id: Option<String>,
     /// Print each call of kubectl.
-    #[arg(short, long)]
+    #[arg(short, long, help_heading = "Cluster")]
     pub verbose: bool,
 }
 

@@ -2,6 +2,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 
+use super::examples;
 use crate::import::{ReportFormat, bitnami};
 
 /// `cpgen import`.
@@ -10,25 +11,33 @@ use crate::import::{ReportFormat, bitnami};
 pub enum Import {
     /// Convert values of Confluent's cp-helm-charts. The result is printed; a report on standard error lists what
     /// became of each key.
+    #[command(after_help = examples::of("import cp-helm-charts"))]
     CpHelmCharts(CpHelmCharts),
     /// Convert resources of Strimzi: Kafka, node pools, topics, users, Connect and connectors. The result is a new
     /// platform beside the old one.
+    #[command(after_help = examples::of("import strimzi"))]
     Strimzi(Resources),
     /// Convert resources of Confluent for Kubernetes, or resources or Helm values of Confluent's operator of 2019. The
     /// result is a new platform beside the old one.
+    #[command(after_help = examples::of("import cfk"))]
     Cfk(Cfk),
     /// Convert values of Bitnami's chart for Kafka, or its StatefulSets and ConfigMaps. The result is a new platform
     /// beside the old one, or with --in-place the same one.
+    #[command(after_help = examples::of("import bitnami"))]
     Bitnami(Bitnami),
     /// Convert the topics of a running cluster: the output of `kafka-topics --describe`, and of `kafka-configs --describe
     /// --entity-type topics`.
+    #[command(after_help = examples::of("import topics"))]
     Topics(Printed),
     /// Convert the users and ACLs of a running cluster: the output of `kafka-acls --list`, and of `kafka-configs --describe
     /// --entity-type users`.
+    #[command(after_help = examples::of("import users"))]
     Users(Printed),
     /// Convert the connectors of a running cluster: the answer to Connect's `GET /connectors?expand=info&expand=status`.
+    #[command(after_help = examples::of("import connectors"))]
     Connectors(Printed),
     /// Convert the schemas of a running registry: all pages of `GET /schemas?latestOnly=true&subjectPrefix=:*:`. Each schema becomes a file.
+    #[command(after_help = examples::of("import schemas"))]
     Schemas(Schemas),
 }
 

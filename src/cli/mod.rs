@@ -5,8 +5,10 @@
 
 mod apply;
 mod diff;
+mod examples;
 mod import;
 mod plan;
+mod running;
 mod secrets;
 mod status;
 
@@ -22,6 +24,7 @@ pub use import::{Bitnami, Cfk, CpHelmCharts, Import, NewPlatform, Printed, Resou
 pub use plan::{
     Plan, PlanBackup, PlanChange, PlanControllers, PlanFailover, PlanInput, PlanKraft, PlanRestore, PlanTakeover,
 };
+pub use running::{Address, Connection, Consent, History, Live, Report, Restart, Rollback, Uninstall};
 pub use secrets::{ClientLibrary, Secrets, ShowClient};
 pub use status::{Status, StatusFormat};
 
@@ -60,34 +63,60 @@ pub enum Colour {
 #[command(defer = true)]
 pub enum Command {
     /// Render the manifests of a platform, for `kubectl apply -f -`.
+    #[command(after_help = examples::of("render"))]
     Render(Render),
     /// Check offline if the Kubernetes API server would accept manifests.
     #[command(version)]
+    #[command(after_help = examples::of("validate"))]
     Validate(Validate),
     /// Check offline if Kafka would accept its configuration in manifests and properties files.
+    #[command(after_help = examples::of("lint"))]
     Lint(Lint),
     /// Show what changes if you apply NEW over OLD: refused changes, pod restarts, risks and lost PVCs.
+    #[command(after_help = examples::of("diff"))]
     Diff(Diff),
     /// Write the stages of a change: manifests, checks and rollbacks.
     #[command(subcommand)]
+    #[command(after_help = examples::of("plan"))]
     Plan(Plan),
     /// Install or change a platform with your kubectl: check, apply, prune and wait.
     Apply(Apply),
     /// Show whether a running platform is healthy, and the cause of each problem.
     Status(Status),
+    /// List the last ten revisions of a running platform.
+    #[command(after_help = examples::of("history"))]
+    History(History),
+    /// Bring a running platform back to the values of an earlier revision.
+    #[command(after_help = examples::of("rollback"))]
+    Rollback(Rollback),
+    /// Restart pods one at a time, each when the ISRs and the quorum allow it.
+    #[command(after_help = examples::of("restart"))]
+    Restart(Restart),
+    /// Remove a platform in the order that Kafka needs. PVCs and Secrets stay.
+    #[command(after_help = examples::of("uninstall"))]
+    Uninstall(Uninstall),
+    /// Write an archive for a bug report: status, objects, events and logs, without passwords.
+    #[command(after_help = examples::of("report"))]
+    Report(Report),
     /// Make the CAs, certificates and passwords that the values name, as manifests of Secrets.
+    #[command(after_help = examples::of("secrets"))]
     Secrets(Secrets),
     /// Convert Helm values, resources of an operator, or what a cluster has to values of cpgen.
     #[command(subcommand)]
+    #[command(after_help = examples::of("import"))]
     Import(Import),
     /// Show facts about a platform: values, addresses, images, requirements, resources, a diagram.
     #[command(subcommand)]
+    #[command(after_help = examples::of("show"))]
     Show(Show),
     /// Create a values file to start from.
+    #[command(after_help = examples::of("init"))]
     Init(Init),
     /// Explain a key of the values, a rule or an alert, or search them for a word.
+    #[command(after_help = examples::of("explain"))]
     Explain(Explain),
     /// Print the completion script for a shell.
+    #[command(after_help = examples::of("completion"))]
     Completion {
         /// The shell.
         shell: Shell,
@@ -107,37 +136,37 @@ pub enum Command {
 #[derive(Args, Clone, Debug, Default)]
 pub struct Input {
     /// Name of the platform. Overrides `name` in the values.
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", help_heading = "Values")]
     pub name: Option<String>,
     /// The name of the platform if neither the values nor the command line set one.
     #[arg(skip)]
     pub file_name: Option<String>,
     /// Values file; `-` reads standard input. The default is values.yaml in the current folder. Repeat it to merge
     /// several files: later files override earlier ones, lists are replaced, and `null` unsets a value.
-    #[arg(short = 'f', long = "values", value_name = "FILE")]
+    #[arg(short = 'f', long = "values", value_name = "FILE", help_heading = "Values")]
     pub files: Vec<PathBuf>,
     /// Namespace of all objects. Overrides `namespace` in the values.
-    #[arg(short, long, value_name = "NAMESPACE")]
+    #[arg(short, long, value_name = "NAMESPACE", help_heading = "Values")]
     pub namespace: Option<String>,
     /// Set a value: `kafka.replicas=5`. Separate several with commas. `{a,b}` is a list, `\,` a comma in a value, and
     /// `\.` a dot in a key: `kafka.podLabels.example\.com/team=data`.
-    #[arg(long = "set", value_name = "PATH=VALUE")]
+    #[arg(long = "set", value_name = "PATH=VALUE", help_heading = "Values")]
     pub set: Vec<String>,
     /// Set a string, even if it looks like a number or boolean.
-    #[arg(long, value_name = "PATH=TEXT")]
+    #[arg(long, value_name = "PATH=TEXT", help_heading = "Values")]
     pub set_string: Vec<String>,
     /// Set a JSON value: `images.pullSecrets=["regcred"]`.
-    #[arg(long, value_name = "PATH=JSON")]
+    #[arg(long, value_name = "PATH=JSON", help_heading = "Values")]
     pub set_json: Vec<String>,
     /// Set a value to the content of a file.
-    #[arg(long, value_name = "PATH=FILE")]
+    #[arg(long, value_name = "PATH=FILE", help_heading = "Values")]
     pub set_file: Vec<String>,
     /// Also allow values, templates and fleets to read files in this folder. By default they read only files in their
     /// own folder. Repeat it for several folders.
-    #[arg(long, value_name = "DIR")]
+    #[arg(long, value_name = "DIR", help_heading = "Values")]
     pub allow_files: Vec<PathBuf>,
     /// Kubernetes version of your cluster, such as `1.34`. Overrides `kubernetes.version` in the values.
-    #[arg(long, value_name = "VERSION")]
+    #[arg(long, value_name = "VERSION", help_heading = "Values")]
     pub kube_version: Option<String>,
 }
 
@@ -152,20 +181,20 @@ pub struct Render {
     pub exceptions: Vec<PathBuf>,
     /// Render only these objects: a component (`kafka`), a file (`kafka/statefulset.yaml`), a kind or `KIND/NAME`. Repeat
     /// it for several.
-    #[arg(short, long, value_name = "WHAT")]
+    #[arg(short, long, value_name = "WHAT", help_heading = "Output")]
     pub show_only: Vec<String>,
     /// Output format.
-    #[arg(short, long, value_enum, default_value_t = Format::Yaml)]
+    #[arg(short, long, value_enum, default_value_t = Format::Yaml, help_heading = "Output")]
     pub output: Format,
     /// Write one file per object to this folder instead of printing.
-    #[arg(long, value_name = "DIR", conflicts_with = "output")]
+    #[arg(long, value_name = "DIR", conflicts_with = "output", help_heading = "Output")]
     pub output_dir: Option<PathBuf>,
     /// Delete files of earlier runs that are no longer rendered, and folders of platforms that left the fleet. Files
     /// that cpgen did not write stay.
-    #[arg(long, requires = "output_dir", conflicts_with = "show_only")]
+    #[arg(long, requires = "output_dir", conflicts_with = "show_only", help_heading = "Output")]
     pub prune: bool,
     /// Also write a `kustomization.yaml` that lists the files, for `kubectl apply -k` and as a base for overlays.
-    #[arg(long, requires = "output_dir")]
+    #[arg(long, requires = "output_dir", help_heading = "Output")]
     pub kustomization: bool,
     /// Folder with your own Tera templates. They replace built-in templates of the same path or add objects. `cpgen
     /// show templates` lists the built-in ones.
@@ -196,22 +225,22 @@ pub struct Validate {
     pub paths: Vec<PathBuf>,
     /// Kubernetes version to check against: `1.34`, `v1.34` or `1.34.2`, or a range: `1.34..1.36`, `1.34..latest`.
     /// Repeat it for several. The default is `latest`.
-    #[arg(long, alias = "kubernetes-version", value_name = "VERSION")]
+    #[arg(long, alias = "kubernetes-version", value_name = "VERSION", help_heading = "Schemas")]
     pub kube_version: Vec<String>,
     /// CRDs for custom resources in the manifests, or a folder with a catalog of schemas
     /// (`GROUP/KIND_VERSION.json`). CRDs among the manifests are always used.
-    #[arg(long, value_name = "FILE|DIR")]
+    #[arg(long, value_name = "FILE|DIR", help_heading = "Schemas")]
     pub crd: Vec<PathBuf>,
     /// Where to look up schemas: an OpenAPI document, a folder, or a path with variables such as `{{ .ResourceKind }}`.
     /// The built-in schemas are used last; add `default` to use them earlier.
-    #[arg(long, alias = "schema-location", value_name = "FILE|DIR|TEMPLATE")]
+    #[arg(long, alias = "schema-location", value_name = "FILE|DIR|TEMPLATE", help_heading = "Schemas")]
     pub schema: Vec<String>,
     /// Report unknown fields and duplicate keys as errors.
     #[arg(long, value_name = "BOOL", default_value_t = true, num_args = 0..=1, require_equals = true,
           default_missing_value = "true", action = ArgAction::Set)]
     pub strict: bool,
     /// Check only the schemas, and not the other validation rules of the API server.
-    #[arg(long)]
+    #[arg(long, help_heading = "Schemas")]
     pub schemas_only: bool,
     /// How you apply the manifests. With `server-side`, list items must have unique merge keys.
     #[arg(long, value_enum, default_value_t = ApplyMode::ClientSide, value_name = "MODE")]
@@ -233,19 +262,19 @@ pub struct Validate {
     #[arg(long, value_name = "KINDS")]
     pub reject: Vec<String>,
     /// Skip objects without a schema, such as unknown custom resources.
-    #[arg(long)]
+    #[arg(long, help_heading = "Schemas")]
     pub ignore_missing_schemas: bool,
     /// Ignore files whose path matches this regular expression.
     #[arg(long, value_name = "REGEX")]
     pub ignore_filename_pattern: Vec<String>,
     /// Print the number of valid and invalid objects.
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     pub summary: bool,
     /// Also print valid and skipped objects.
-    #[arg(long)]
+    #[arg(long, help_heading = "Output")]
     pub verbose: bool,
     /// Output format.
-    #[arg(short, long, value_enum, default_value_t = ReportFormat::Text, value_name = "FORMAT")]
+    #[arg(short, long, value_enum, default_value_t = ReportFormat::Text, value_name = "FORMAT", help_heading = "Output")]
     pub output: ReportFormat,
     /// Succeed even if there are no objects.
     #[arg(long)]
@@ -254,7 +283,7 @@ pub struct Validate {
     #[arg(long)]
     pub exit_on_error: bool,
     /// File name for standard input in the output.
-    #[arg(long, value_name = "NAME", default_value = "stdin")]
+    #[arg(long, value_name = "NAME", default_value = "stdin", help_heading = "Output")]
     pub stdin_filename: String,
     /// Number of files to check in parallel. The default is the number of processors.
     #[arg(short = 'n', value_name = "NUMBER")]
@@ -309,7 +338,8 @@ pub enum ApplyMode {
 #[derive(Debug, Subcommand)]
 #[command(defer = true)]
 pub enum Show {
-    /// Print all settings with defaults and comments, or the values that result from your files and flags.
+    /// Print all settings with defaults and comments, the values that result from your files and flags, or those that run.
+    #[command(after_help = examples::of("show values"))]
     Values {
         /// Print only this key: `kafka`, `kafka.rollGate`.
         #[arg(value_name = "KEY")]
@@ -323,8 +353,12 @@ pub enum Show {
         /// Print all settings with defaults and comments, even if there is a values.yaml.
         #[arg(long, conflicts_with_all = ["files", "origin"])]
         defaults: bool,
+        /// The flags that read a cluster.
+        #[command(flatten)]
+        live: Live,
     },
     /// Print the bootstrap servers and URLs for clients inside and outside the cluster.
+    #[command(after_help = examples::of("show endpoints"))]
     Endpoints {
         /// The files and flags that set values.
         #[command(flatten)]
@@ -334,14 +368,17 @@ pub enum Show {
         json: bool,
     },
     /// Print the configuration with which a user connects to Kafka, for Java and for librdkafka.
+    #[command(after_help = examples::of("show client"))]
     Client(ShowClient),
     /// Print all images of the platform, for example to mirror them.
+    #[command(after_help = examples::of("show images"))]
     Images {
         /// The files and flags that set values.
         #[command(flatten)]
         input: Input,
     },
     /// Print what must exist before you apply the manifests: namespaces, Secrets, StorageClasses and DNS names.
+    #[command(after_help = examples::of("show requirements"))]
     Requirements {
         /// The files and flags that set values.
         #[command(flatten)]
@@ -351,12 +388,14 @@ pub enum Show {
         output: RequirementFormat,
     },
     /// Print the CPU, memory and storage of each component, and their sum.
+    #[command(after_help = examples::of("show resources"))]
     Resources {
         /// The files and flags that set values.
         #[command(flatten)]
         input: Input,
     },
     /// Draw the platform: who connects to whom, on which port, with how many pods and disks.
+    #[command(after_help = examples::of("show diagram"))]
     Diagram {
         /// The files and flags that set values.
         #[command(flatten)]
@@ -366,12 +405,14 @@ pub enum Show {
         output: DiagramFormat,
     },
     /// Print the alerts as a rule file for Prometheus, also if `monitoring.enabled` is not set.
+    #[command(after_help = examples::of("show alerts"))]
     Alerts {
         /// The files and flags that set values.
         #[command(flatten)]
         input: Input,
     },
     /// List the dashboards for Grafana, or print one of them as JSON.
+    #[command(after_help = examples::of("show dashboards"))]
     Dashboards {
         /// The dashboard to print: `kafka`.
         dashboard: Option<String>,
@@ -380,8 +421,10 @@ pub enum Show {
         input: Input,
     },
     /// Print the JSON Schema of the values, for your editor.
+    #[command(after_help = examples::of("show schema"))]
     Schema,
     /// List the built-in templates, or print one of them.
+    #[command(after_help = examples::of("show templates"))]
     Templates {
         /// Path of the template to print: `kafka/start.sh`.
         path: Option<String>,

@@ -3,26 +3,37 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 
 use super::Input;
+use super::examples;
+
+const DRILL: &str = "\n\nThe first stage changes nothing. Alone it is a drill: cpgen apply plan/01-drill";
 
 /// `cpgen plan`.
 #[derive(Debug, Subcommand)]
 #[command(defer = true)]
 pub enum Plan {
     /// Write the stages and rollbacks that lead safely from the running values to new ones.
+    #[command(after_help = examples::of("plan change"))]
     Change(PlanChange),
     /// Reassign partitions evenly over the brokers, also those of an external Kafka.
+    #[command(after_help = examples::of("plan rebalance"))]
     Rebalance(PlanInput),
     /// Fail over from the source of a mirror to this platform, or make this platform the copy again.
+    #[command(after_help = examples::of("plan failover") + DRILL)]
     Failover(PlanFailover),
     /// Stop the platform, take VolumeSnapshots of all its PVCs, and start it again.
+    #[command(after_help = examples::of("plan backup"))]
     Backup(PlanBackup),
     /// Make a platform from the VolumeSnapshots of a backup.
+    #[command(after_help = examples::of("plan restore"))]
     Restore(PlanRestore),
     /// Take over a release of Bitnami's chart in place, one pod at a time.
+    #[command(after_help = examples::of("plan takeover"))]
     Takeover(PlanTakeover),
     /// Migrate a platform from ZooKeeper to KRaft, and then to the newest version.
+    #[command(after_help = examples::of("plan kraft"))]
     Kraft(PlanKraft),
     /// Make the KRaft quorum dynamic, and change the number of controllers.
+    #[command(after_help = examples::of("plan controllers"))]
     Controllers(PlanControllers),
 }
 
@@ -66,7 +77,6 @@ pub struct PlanChange {
 
 #[cfg_attr(doc, doc = "`cpgen plan failover`.")]
 #[derive(Args, Debug)]
-#[command(after_help = "The first stage changes nothing. Alone it is a drill: cpgen apply plan/01-drill")]
 pub struct PlanFailover {
     /// The key in `mirrors`. Needed if there are several.
     #[arg(long, value_name = "NAME")]

@@ -32,13 +32,13 @@ pub struct Status {
     #[arg(long)]
     pub all_disks: bool,
     /// The context of kubectl. The default is the current one.
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", help_heading = "Cluster")]
     pub context: Option<String>,
     /// The kubeconfig of kubectl.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = "Cluster")]
     pub kubeconfig: Option<PathBuf>,
     /// Print each call of kubectl.
-    #[arg(short, long)]
+    #[arg(short, long, help_heading = "Cluster")]
     pub verbose: bool,
 }
 
@@ -59,7 +59,7 @@ pub enum StatusFormat {
 }
 
 /// The name becomes part of a label selector.
-fn name(text: &str) -> Result<String, String> {
+pub(super) fn name(text: &str) -> Result<String, String> {
     let is_valid = !text.is_empty() && label_value(text).is_empty();
     is_valid.then(|| text.to_owned()).ok_or_else(|| "write a name of up to 63 letters, digits and `-`".to_owned())
 }

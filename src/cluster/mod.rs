@@ -28,6 +28,9 @@ pub trait Kubectl: Send + Sync {
     /// Returns the context and the version of the API server.
     fn server(&self) -> Result<Server>;
 
+    /// Returns the URL of the API server in the kubeconfig. `None` in a pod.
+    fn url(&self) -> Result<Option<String>>;
+
     /// Returns the namespace of the context, or of the pod in which cpgen runs.
     fn default_namespace(&self) -> Result<String>;
 
@@ -101,6 +104,8 @@ pub struct Outline {
     pub name: String,
     /// The keys of a Secret or ConfigMap.
     pub keys: BTreeSet<String>,
+    /// The uids of its owners.
+    pub owners: Vec<String>,
     /// True for the default StorageClass or IngressClass.
     pub is_default: bool,
 }

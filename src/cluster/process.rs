@@ -22,8 +22,8 @@ use crate::manifest::json::{text, unpacked};
 /// kubectl's own `--request-timeout` would keep it from using the service account of a pod.
 const LIMIT: Duration = Duration::from_secs(300);
 
-/// Prints the name of each object with its keys, and `*` for a default class.
-const OUTLINES: &str = r#"-o=go-template={{define "one"}}{{.metadata.name}}{{range $key, $_ := .data}} {{$key}}{{end}}{{range $key, $_ := .binaryData}} {{$key}}{{end}}{{range $key, $value := .metadata.annotations}}{{if eq $key "storageclass.kubernetes.io/is-default-class" "ingressclass.kubernetes.io/is-default-class"}}{{if eq $value "true"}} *{{end}}{{end}}{{end}}{{"\n"}}{{end}}{{if .metadata.name}}{{template "one" .}}{{else}}{{range .items}}{{template "one" .}}{{end}}{{end}}"#;
+/// Prints the name of each object with its keys, `*` for a default class, and `^UID` for each owner.
+const OUTLINES: &str = r#"-o=go-template={{define "one"}}{{.metadata.name}}{{range $key, $_ := .data}} {{$key}}{{end}}{{range $key, $_ := .binaryData}} {{$key}}{{end}}{{range $key, $value := .metadata.annotations}}{{if eq $key "storageclass.kubernetes.io/is-default-class" "ingressclass.kubernetes.io/is-default-class"}}{{if eq $value "true"}} *{{end}}{{end}}{{end}}{{range .metadata.ownerReferences}} ^{{.uid}}{{end}}{{"\n"}}{{end}}{{if .metadata.name}}{{template "one" .}}{{else}}{{range .items}}{{template "one" .}}{{end}}{{end}}"#;
 
 /// The flags that choose a cluster.
 #[derive(Clone, Debug, Default)]
@@ -124,6 +124,12 @@ impl Kubectl for Process {
         Ok(Server { context: self.target.context.clone(), version: text(server, "/gitVersion").to_owned(), minor })
     }
 
+    fn url(&self) -> Result<Option<String>> {
+        let finished =
+            self.ask(&["config", "view", "--minify", "-o", "jsonpath={..cluster.server}"], String::new(), LIMIT)?;
+        Ok(Some(finished.stdout).filter(|url| finished.is_success && !url.is_empty()))
+    }
+
     fn default_namespace(&self) -> Result<String> {
         match self.run(&["config", "view", "--minify", "-o", "jsonpath={..namespace}"], String::new(), LIMIT) {
             Ok(name) if !name.is_empty() => Ok(name),
@@ -209,7 +215,9 @@ impl Kubectl for Process {
         let arguments = [&["get", kind], names, &["--ignore-not-found", OUTLINES]].concat();
         let outline = |line: &str| {
             let mut words = line.split(' ').map(str::to_owned);
-            let mut outline = Outline { name: words.next()?, keys: words.collect(), is_default: false };
+            let mut outline = Outline { name: words.next()?, keys: words.collect(), ..Outline::default() };
+            outline.owners = outline.keys.iter().filter_map(|word| word.strip_prefix('^')).map(str::to_owned).collect();
+            outline.keys.retain(|word| !word.starts_with('^'));
             outline.is_default = outline.keys.remove("*");
             Some(outline)
         };

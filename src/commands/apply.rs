@@ -1,27 +1,24 @@
 //! `cpgen apply`.
 
 use std::collections::BTreeMap;
-use std::io::{self, IsTerminal};
 use std::path::Path;
 
 use clap::Parser;
-use kube_verdict::source::{Findings, shell_word, visible};
+use kube_verdict::source::{Findings, shell_word};
 use kube_verdict::verdict::Exceptions;
 use kube_verdict::yaml;
 
 use super::render::{judged, templates};
+use super::running::{connect, exit_code};
 use super::{Failure, Output, exceptions, files, input};
-use crate::apply::{self, Error, Host, LoadedPlan, Options, System, Wish};
+use crate::apply::{self, Host, LoadedPlan, Options, Wish};
 use crate::change::risks::check_accepted;
 use crate::cli::{Apply, Cli, Command};
-use crate::cluster::{Kubectl, Process, Target};
+use crate::cluster::{Kubectl, Target};
 use crate::emit::directory::listing;
 use crate::manifest::{Object, is_runner, rank};
 use crate::plan::{Request, folder};
 use crate::render::Templates;
-
-/// The exit code of a shell after Ctrl-C.
-const INTERRUPTED: u8 = 130;
 
 /// A command line of `cpgen apply` whose files have been read. It is public only for the tests, which run it many times against a
 /// cluster in memory.
@@ -35,22 +32,11 @@ pub struct Prepared {
 /// Runs `cpgen apply`. The exit code is 1 if it has stopped before the end.
 pub fn run(args: &Apply, output: &mut Output) -> Result<(), Failure> {
     let prepared = Prepared::new(args, output)?;
-    // The user has to see warnings before the question.
-    eprint!("{}", std::mem::take(&mut output.messages));
-    let host = System::new();
-    let can_ask = host.has_screen() && io::stdin().is_terminal();
-    if !args.yes && !args.dry_run && !can_ask {
-        return Err(Failure::Usage("there is no terminal to ask on; pass --yes, or --dry-run".to_owned()));
-    }
     let target =
         Target { context: args.context.clone(), kubeconfig: args.kubeconfig.clone(), is_verbose: args.verbose };
-    let kubectl = Process::pinned(target).map_err(|error| of_kubectl(&error))?;
+    let (kubectl, host) = connect(target, &prepared.options, output)?;
     output.verdict = prepared.run(&kubectl, &host)?;
     Ok(())
-}
-
-fn of_kubectl(error: &crate::cluster::Error) -> Failure {
-    Failure::Io(anyhow::anyhow!("{error} (when that is solved, the same command continues)"))
 }
 
 impl Prepared {
@@ -102,18 +88,7 @@ impl Prepared {
     pub fn run(&self, kubectl: &dyn Kubectl, host: &dyn Host) -> Result<u8, Failure> {
         let Prepared { wish, options, templates, exceptions } = self;
         let request = Request { templates, exceptions, accepted: &options.accepted, cleans_up: false };
-        let ended = |word: &str, reason: String, code: u8| {
-            host.print(&format!("{word}: {}\n", visible(reason)));
-            Ok(code)
-        };
-        match apply::apply(wish, options, &request, kubectl, host) {
-            Ok(()) => Ok(0),
-            Err(Error::Stopped(reason)) => ended("error", reason, 1),
-            Err(Error::Interrupted(aftermath)) => ended("interrupted", aftermath, INTERRUPTED),
-            Err(Error::Usage(message)) => Err(Failure::Usage(message)),
-            Err(Error::Findings(findings)) => Err(findings.into()),
-            Err(Error::Kubectl(error)) => Err(of_kubectl(&error)),
-        }
+        exit_code(apply::apply(wish, options, &request, kubectl, host), host)
     }
 }
 

@@ -11,6 +11,7 @@ use super::render::{judged, summary, waiting, with_kustomization, with_runner};
 use super::{Failure, Output, exceptions, input};
 use crate::cli::{Input, Render};
 use crate::emit::{Fleet, Spool};
+use crate::observe::pod;
 use crate::reach::Reach;
 use crate::render::Templates;
 
@@ -30,21 +31,27 @@ pub fn run(args: &Render, folder: &Path, templates: &Templates, output: &mut Out
     let spool = Spool::new(target)?;
     let render = |(name, file): (&String, &PathBuf)| {
         let one = prepare(args, name, file, templates, &exceptions)?;
-        Ok((one.identity, spool.add(&one.checked)?, one.findings))
+        Ok((one.identity, cluster_id(&one.checked), spool.add(&one.checked)?, one.findings))
     };
     let rendered: Vec<Result<_, Failure>> = files.par_iter().map(render).collect();
     // Collect all findings, so that a problem in the shared files is reported once.
     let mut findings = Findings::default();
     // Each subfolder is an environment, which may be a cluster of its own.
     let mut first: HashMap<(Option<&Path>, Identity), &Path> = HashMap::new();
+    let mut first_with_id: HashMap<String, &Path> = HashMap::new();
     let mut platforms = BTreeMap::new();
     for ((name, file), result) in files.iter().zip(rendered) {
         match result {
-            Ok((identity, spooled, more)) => {
+            Ok((identity, cluster_id, spooled, more)) => {
                 findings.extend(more);
                 let identity = (file.parent(), identity);
                 if let Some(other) = first.get(&identity) {
                     findings.push(same_platform(&identity.1, file, other));
+                } else if let Some(id) = cluster_id {
+                    let other = *first_with_id.entry(id.clone()).or_insert(file);
+                    if other != file {
+                        findings.push(same_cluster_id(&id, file, other));
+                    }
                 }
                 first.entry(identity).or_insert(file);
                 platforms.insert(name.clone(), spooled);
@@ -148,4 +155,21 @@ fn same_platform((name, namespace): &Identity, file: &Path, other: &Path) -> Fin
     let fix = "give one of them another `name` or `namespace`, or a folder of its own if it is for another cluster: \
                `prod/values.yaml`";
     Finding::error("same-platform", file.display().to_string(), sentence, fix)
+}
+
+/// Returns the id with which the KRaft nodes of a platform format their disks.
+fn cluster_id(checked: &crate::check::Checked) -> Option<String> {
+    let sets = checked.objects().iter().filter(|object| object.kind() == "StatefulSet");
+    let mut ids = sets.filter_map(|set| pod::env(&set.value["spec"]["template"], "CPGEN_CLUSTER_ID"));
+    ids.next().map(str::to_owned)
+}
+
+fn same_cluster_id(id: &str, file: &Path, other: &Path) -> Finding {
+    let (file, other) = (file.display(), other.display());
+    let sentence = format!(
+        "`{other}` and `{file}` have the Kafka cluster id {id}, so neither nodes nor tools can tell them apart"
+    );
+    let fix =
+        "give an environment that has no data yet a `kraft.clusterId` of its own; never change the id of one that runs";
+    Finding::warning("same-cluster-id", file.to_string(), sentence, fix)
 }

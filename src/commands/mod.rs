@@ -10,6 +10,7 @@ mod explain;
 mod failure;
 mod files;
 mod fleet;
+mod history;
 mod import;
 mod init;
 mod input;
@@ -19,7 +20,9 @@ mod one_dash;
 mod plan;
 mod redaction;
 mod render;
+mod report;
 mod repository;
+mod running;
 mod schema;
 mod secrets;
 mod show;
@@ -43,7 +46,7 @@ pub use failure::Failure;
 use redaction::without_secrets;
 pub use schema::{commented_defaults, json_schema};
 #[doc(hidden)]
-pub use {crate::apply::Host, apply::Prepared};
+pub use {crate::apply::Host, apply::Prepared, running::Operation};
 
 /// Runs the command line of this process.
 pub fn main() -> ExitCode {
@@ -70,6 +73,11 @@ pub fn main() -> ExitCode {
         Command::Plan(args) => plan::run(&args, &mut output),
         Command::Apply(args) => apply::run(&args, &mut output),
         Command::Status(args) => status::run(&args, &mut output),
+        Command::History(args) => history::run(&args, &mut output),
+        command @ (Command::Rollback(_) | Command::Restart(_) | Command::Uninstall(_)) => {
+            running::run(&command, &mut output)
+        }
+        Command::Report(args) => report::run(&args, &mut output),
         Command::Secrets(args) => secrets::run(&args, &mut output),
         Command::Import(args) => import::run(&args, &mut output),
         Command::Show(args) => show::run(&args, &mut output),

@@ -10,7 +10,7 @@ use super::input::{self, wrong_flag};
 use super::schema::{commented, raw};
 use super::{Failure, Output, commented_defaults, exceptions, json_schema};
 use crate::check::Checked;
-use crate::cli::{DiagramFormat, Input, RequirementFormat, Show};
+use crate::cli::{Connection, DiagramFormat, Input, Live, RequirementFormat, Show};
 use crate::model::resolved::{Audience, Endpoint};
 use crate::model::{FORMATS, Platform, Values};
 use crate::overview::{self, bytes, cores};
@@ -21,6 +21,15 @@ use crate::values::{Entry, Map, Node, Tree, nearest, read, write};
 /// Runs `cpgen show`.
 pub fn run(args: &Show, output: &mut Output) -> Result<(), Failure> {
     let text = match args {
+        Show::Values { path, input, live, .. } if live.live => {
+            let (path, input) = key_or_name(path.as_deref(), input, output);
+            super::history::values(path, &input, live, output)?
+        }
+        Show::Values { live: Live { connection: Connection { context, kubeconfig, .. }, .. }, .. }
+            if context.is_some() || kubeconfig.is_some() =>
+        {
+            return Err(Failure::Usage("--context and --kubeconfig need --live".to_owned()));
+        }
         Show::Values { path, origin, defaults: true, .. } => values(None, path.as_deref(), *origin)?,
         Show::Values { path, input, origin, .. } => {
             let (path, input) = key_or_name(path.as_deref(), input, output);
@@ -56,10 +65,7 @@ fn key_or_name<'a>(word: Option<&'a str>, input: &Input, output: &mut Output) ->
 
 /// Returns the values of `input`, or the commented defaults if there is none. With a `path`, only the value there.
 fn values(input: Option<&Input>, path: Option<&str>, origin: bool) -> Result<String, Failure> {
-    let path = match path {
-        Some(path) => find(&raw(), &serde_json::to_value(Values::default()).unwrap_or_default(), path)?.path,
-        None => Vec::new(),
-    };
+    let path = key_path(path)?;
     let is_commented = input.is_none() && !origin;
     if is_commented && path.is_empty() {
         return Ok(commented_defaults());
@@ -78,8 +84,13 @@ fn values(input: Option<&Input>, path: Option<&str>, origin: bool) -> Result<Str
     Ok(if is_commented { commented(&tree.to_json()).trim_start().to_string() } else { write(&tree, origin) })
 }
 
+pub(super) fn key_path(key: Option<&str>) -> Result<Vec<String>, Failure> {
+    let Some(key) = key else { return Ok(Vec::new()) };
+    Ok(find(&raw(), &serde_json::to_value(Values::default()).unwrap_or_default(), key)?.path)
+}
+
 /// Returns the tree with only the value at `path`, or `None` if there is none.
-fn only(mut tree: Tree, path: &[String]) -> Option<Tree> {
+pub(super) fn only(mut tree: Tree, path: &[String]) -> Option<Tree> {
     if let (Some((key, rest)), Node::Map(map)) = (path.split_first(), &mut tree.node) {
         let Entry { key: place, value } = map.swap_remove(key)?;
         let entry = Entry { key: place, value: only(value, rest)? };
@@ -120,7 +131,7 @@ fn endpoints(input: &Input, json: bool, output: &mut Output) -> Result<String, F
 }
 
 /// Returns a table whose columns are as wide as their widest cell, as kubectl prints it.
-fn table<const N: usize>(head: [&str; N], rows: Vec<[String; N]>) -> String {
+pub(super) fn table<const N: usize>(head: [&str; N], rows: Vec<[String; N]>) -> String {
     let head = head.map(str::to_string);
     let lines: Vec<&[String; N]> = std::iter::once(&head).chain(&rows).collect();
     let width = |column: usize| lines.iter().map(|line| line[column].chars().count()).max().unwrap_or(0);

@@ -5,14 +5,17 @@ use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 use crate::cli::Cli;
 
 /// Commands of Helm and kubectl, each with the command line of cpgen that does the same.
-const COMMANDS: [(&str, &str); 7] = [
-    ("apply", "cpgen render -f values.yaml | kubectl apply -f -"),
+const COMMANDS: [(&str, &str); 10] = [
     ("build", "cpgen render -f values.yaml"),
     ("create", "cpgen init"),
-    ("install", "cpgen render -f values.yaml | kubectl apply -f -"),
-    ("lint", "cpgen render -f values.yaml -o name"),
+    ("delete", "cpgen uninstall NAME"),
+    ("get", "cpgen show values --live"),
+    ("install", "cpgen apply -f values.yaml"),
+    ("list", "cpgen status -A"),
+    ("ls", "cpgen status -A"),
+    ("rollout", "cpgen restart"),
     ("template", "cpgen render -f values.yaml"),
-    ("upgrade", "cpgen render -f values.yaml | kubectl apply -f -"),
+    ("upgrade", "cpgen apply -f values.yaml"),
 ];
 
 /// Adds a tip to the error of a command line that would be right in another tool. `verb` is the subcommand.
@@ -42,6 +45,9 @@ fn argument(word: &str, verb: Option<&str>) -> Option<String> {
     match verb {
         Some("diff") if word == "-f" || word == "--values" => {
             Some("merge several values files first: `cpgen render -f a.yaml -f b.yaml | cpgen diff OLD -`".to_owned())
+        }
+        Some("rollback" | "restart") if !word.starts_with('-') => {
+            Some("write `--name NAME` for the name of the platform".to_owned())
         }
         Some("render" | "show") if is_file => Some(format!("write `-f {word}` for a values file")),
         Some("render" | "show") if !word.starts_with('-') => {

@@ -24,6 +24,9 @@ use super::part::workload::{Env, Exporter};
 pub struct Kubernetes {
     /// Minor version of the cluster, such as `1.34`. Some features depend on it. `--kube-version` overrides it.
     pub version: KubernetesVersion,
+    /// The only cluster that `cpgen apply` may change: the UID of its namespace `kube-system`, or the URL of its API server
+    /// as the kubeconfig has it. Unset: any.
+    pub cluster: Option<String>,
     /// DNS domain of the cluster.
     pub cluster_domain: Domain,
     /// The service mesh that adds a proxy to the pods. Unset: none.
@@ -43,6 +46,7 @@ impl Default for Kubernetes {
     fn default() -> Kubernetes {
         Kubernetes {
             version: KubernetesVersion(Minor::newest().to_string()),
+            cluster: None,
             cluster_domain: Domain("cluster.local".into()),
             mesh: None,
         }

@@ -7,12 +7,14 @@ mod advice;
 mod cause;
 mod certificate;
 pub(crate) mod health;
+pub(crate) mod history;
 mod log;
 mod metrics;
 pub(crate) mod owner;
-mod pod;
+pub(crate) mod pod;
 mod read;
 pub(crate) mod record;
+pub(crate) mod roll;
 pub(crate) mod rollout;
 
 use std::collections::BTreeMap;

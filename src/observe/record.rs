@@ -1,7 +1,9 @@
 //! The names and plain fields of what `cpgen apply` keeps in a cluster: its record in a ConfigMap, and its lock in a Lease.
 
+use kube_verdict::pod::items;
 use serde_json::Value;
 
+use super::pod::seconds;
 use crate::manifest::json::text;
 
 /// The label of the record and the Lease. With the platform's own label, they would count as objects that are no longer rendered.
@@ -25,4 +27,11 @@ pub fn resume(record: &Value) -> Option<&str> {
 /// Returns who has the lock.
 pub fn holder(lease: &Value) -> &str {
     text(lease, "/spec/holderIdentity")
+}
+
+/// True if nobody has written a Lease for so long that its run must have been killed. The limit allows for a wrong clock.
+pub fn is_expired(lease: &Value, now: i64) -> bool {
+    const MOST_SECONDS: i64 = 120;
+    let writes = items(&lease["metadata"], "managedFields").filter_map(|entry| seconds(text(entry, "/time")));
+    writes.max().is_some_and(|last| now - last > MOST_SECONDS)
 }

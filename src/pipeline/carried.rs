@@ -79,6 +79,9 @@ pub(super) fn config_map(tree: &Tree, typed: &Value, platform: &Platform, has_se
     // Flux's `postBuild` would replace `${...}`.
     annotations["kustomize.toolkit.fluxcd.io/substitute"] = "disabled".into();
     let mut data = json!({ "format": FORMAT });
+    if let Some(cluster) = typed["kubernetes"]["cluster"].as_str() {
+        data["cluster"] = cluster.into();
+    }
     if values.len() <= MOST_BYTES {
         data[FILE] = values.into();
     }

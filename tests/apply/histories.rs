@@ -1,7 +1,7 @@
 //! Whole histories in the cluster in memory.
 //!
 //! [`killed_everywhere`] runs each kind of plan once without a fault, and then again with a kill after each call that changes something,
-//! and after each StatefulSet within a call. A kill after a read leaves the same state. [`seeded`] mixes kills with rollbacks, other values and other
+//! and after each StatefulSet within a call. A kill after a read leaves the same state. [`seeded`] mixes kills with rollbacks, restarts, uninstalls, other values and other
 //! programs. In all histories:
 //!
 //! - no stage is skipped: what has ended before something starts in the run without a fault has also ended before it here;
@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::lab::{Lab, annotate, of_flux, recommended, wanted};
 use crate::support::binary::project;
-use crate::support::memory::{End, Manager, World};
+use crate::support::memory::{End, Kafka, Manager, World};
 
 /// SplitMix64.
 struct Dice(u64);
@@ -62,7 +62,7 @@ fn persist(lab: &Lab, world: &mut World, line: &str, end: End, code: u8) -> (Acc
 }
 
 /// Checks a command that asks for the names `asks` and leads to the values `target`. Returns the cluster at its end.
-fn killed_everywhere(lab: &Lab, start: &World, line: &str, asks: &[&str], target: &str) -> World {
+pub fn killed_everywhere(lab: &Lab, start: &World, line: &str, asks: &[&str], target: &str) -> World {
     let (mut calm, mut killed) = (start.clone(), start.clone());
     calm.trail.clear();
     killed.trail.clear();
@@ -242,12 +242,13 @@ fn seeded(seeds: std::ops::Range<u64>) {
         let mut dice = Dice(seed);
         let mut current = Some(names[dice.below(3)]);
         let mut world = World::default();
+        world.kafka = Some(Kafka::default());
         match dice.below(3) {
             0 => world.apply_all(&lab.manifests(current.unwrap()), Manager::ClientSide),
             1 => {
                 world.apply_all(&of_flux(&lab.manifests(current.unwrap())), Manager::ServerSide("kustomize-controller"))
             }
-            _ => world = lab.installed(current.unwrap()),
+            _ => drop(lab.ends(&mut world, &format!("-f {}.yaml", current.unwrap()), 0, &["complete"])),
         }
         world.settle();
         let (mut story, mut last, mut is_annotated) = (format!("seed {seed}\n"), None::<String>, false);
@@ -255,7 +256,7 @@ fn seeded(seeds: std::ops::Range<u64>) {
             dice.pass_time(&mut world);
             let name = names[dice.below(3)];
             let replicas = world.get("statefulset.apps/orders-kafka").unwrap()["spec"]["replicas"].clone();
-            let line = match (dice.below(8), &last, current) {
+            let line = match (dice.below(11), &last, current) {
                 (0, ..) => {
                     annotate(&mut world);
                     is_annotated = true;
@@ -276,8 +277,23 @@ fn seeded(seeds: std::ops::Range<u64>) {
                     continue;
                 }
                 (2, Some(line), _) => line.clone(),
-                (3, Some(line), _) if !line.contains("--rollback") => format!("{line} --rollback"),
+                (3, Some(line), _) if !line.contains("rollback") && !line.starts_with("restart") => {
+                    format!("{line} --rollback")
+                }
                 (4 | 5, _, Some(current)) => format!("from-{current} --accept {}", HARMLESS.join(",")),
+                (8, ..) => "rollback --accept other-owner".to_owned(),
+                (9, ..) => "restart --accept other-owner".to_owned(),
+                (10, ..) => {
+                    // Only the values that ran can find their PVCs again.
+                    let Some(name) = current.filter(|_| !is_annotated) else { continue };
+                    let claims: Vec<Value> = world.of_kind("PersistentVolumeClaim").cloned().collect();
+                    lab.run(&mut world, "uninstall orders --accept other-owner", End::AfterWrites(1 + dice.below(20)));
+                    lab.ends(&mut world, "uninstall orders --accept other-owner", 0, &["complete"]);
+                    lab.ends(&mut world, &format!("-f {name}.yaml"), 0, &["complete"]);
+                    assert_eq!(Vec::from_iter(world.of_kind("PersistentVolumeClaim").cloned()), claims, "{story}");
+                    story.push_str("uninstalled, and installed again\n");
+                    continue;
+                }
                 _ => format!("-f {name}.yaml --accept other-owner"),
             };
             let outcome = lab.run(&mut world, &line, End::AfterWrites(1 + dice.below(30)));

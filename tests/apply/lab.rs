@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use std::rc::Rc;
 
 use cpgen::cluster::ObjectRef;
-use cpgen::commands::Prepared;
+use cpgen::commands::{Operation, Prepared};
 use serde_json::{Value, json};
 
 use crate::support::binary::Folder;
@@ -65,7 +65,7 @@ impl Lab {
         world
     }
 
-    /// Runs `cpgen apply --yes` with the words of `line`. Its files are in the folder.
+    /// Runs `cpgen apply --yes` with the words of `line`, or the other command that it begins with. Its files are in the folder.
     pub fn run(&self, world: &mut World, line: &str, end: End) -> Outcome {
         let prepare = || {
             let path = |word: &str| {
@@ -78,8 +78,14 @@ impl Lab {
                     .collect();
             Rc::new(Prepared::parse(&words.iter().map(String::as_str).collect::<Vec<_>>()).unwrap())
         };
-        let command = self.commands.borrow_mut().entry(line.to_owned()).or_insert_with(prepare).clone();
-        let mut outcome = world.run(&command, end);
+        let mut outcome = if ["rollback", "restart", "uninstall"].iter().any(|verb| line.starts_with(verb)) {
+            let line = format!("cpgen {line} --yes --timeout 3m");
+            let operation = Operation::parse(&Vec::from_iter(line.split(' '))).unwrap();
+            world.run_with(|kubectl, host| operation.run(kubectl, host), end)
+        } else {
+            let command = self.commands.borrow_mut().entry(line.to_owned()).or_insert_with(prepare).clone();
+            world.run(&command, end)
+        };
         outcome.said = outcome.said.replace(&format!("{}/", self.folder.0.display()), "");
         assert_eq!(world.violations, Vec::<String>::new(), "{line}:\n{}", outcome.said);
         assert!(
@@ -159,7 +165,8 @@ pub fn wanted(said: &str) -> Option<&str> {
 
 /// Returns the commands of `cpgen apply` that a run recommends, without these two words.
 pub fn recommended(said: &str) -> Vec<&str> {
-    let quoted = said.split('`').filter_map(|text| text.strip_prefix("cpgen apply "));
+    let of_rollback = |text| str::strip_prefix(text, "cpgen ").filter(|line| line.starts_with("rollback "));
+    let quoted = said.split('`').filter_map(|text| text.strip_prefix("cpgen apply ").or(of_rollback(text)));
     quoted.filter(|line| !["DIR", "-f"].contains(line)).collect()
 }
 

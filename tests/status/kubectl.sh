@@ -9,6 +9,7 @@ if [ -e "errors/$1-${2%%[.,]*}" ] || [ -e "errors/$1" ]; then
 fi
 case $1 in
   config) printf streaming ;;
+  version) echo '{"serverVersion": {"gitVersion": "v1.34.0", "minor": "34"}}' ;;
   get) cat "lists/${2%%[.,]*}" ;;
   logs) { [[ $* == *--previous* ]] && cat "pods/$2/previous" || cat "pods/$2/log" || true; } 2>/dev/null ;;
   exec)

@@ -4,6 +4,7 @@
 mod causes;
 mod facts;
 mod peer;
+mod report;
 mod site;
 
 use serde_json::{Value, json};

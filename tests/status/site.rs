@@ -168,6 +168,10 @@ impl Site {
 
     /// Runs `cpgen status`.
     pub fn run(&self, args: &[&str]) -> Run {
+        self.cpgen(&[&["status"], args].concat())
+    }
+
+    pub fn cpgen(&self, args: &[&str]) -> Run {
         let is_labelled = |object: &&Value| object["metadata"]["labels"]["cpgen.dev/platform"].is_string();
         let labelled: Vec<Value> = self.objects.iter().filter(is_labelled).cloned().collect();
         let of_pods: Vec<Value> = self.objects.iter().filter(|object| !is_labelled(object)).cloned().collect();
@@ -177,7 +181,7 @@ impl Site {
             self.folder.write(&format!("lists/{first_kind}"), json!({ "kind": "List", "items": items }).to_string());
         }
         self.folder.write("calls", "");
-        let mut command = self.folder.command(&[&["status"], args].concat());
+        let mut command = self.folder.command(args);
         command.env("PATH", format!("{}/bin:/usr/bin:/bin", self.folder.0.display()));
         finish(command, b"")
     }

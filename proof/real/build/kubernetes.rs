@@ -55,7 +55,9 @@ impl Minor {
 pub fn kubernetes(minor: Minor) -> Result<PathBuf> {
     let built = match minor {
         Minor::Newest => go::build(&minor.folder())?,
-        Minor::Oldest => conda::programs(&minor.folder(), &format!("kubernetes-server={0} kubernetes-client={0}", minor.version()))?,
+        Minor::Oldest => {
+            conda::programs(&minor.folder(), &format!("kubernetes-server={0} kubernetes-client={0}", minor.version()))?
+        }
     };
     let Some((assets, version)) = assets() else { return Ok(built) };
     if !version.starts_with(&format!("v{}.", minor.name())) {

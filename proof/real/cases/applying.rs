@@ -67,7 +67,7 @@ fn values(stand: &mut Stand) -> Result<String> {
     apply(&bare, &[])?
         .ends(0, &["prune:", "deployment.apps/orders-connect", "left alone", "3 of 3 updated, 3 available"])?;
     let left = sh(
-        "k get cm,svc,sa,secret,deploy,netpol,job,cronjob,lease -o name | grep -v -e -kafka -e -kraft -e default -e root-ca | xargs",
+        "k get cm,svc,sa,secret,deploy,netpol,job,cronjob,lease -o name | grep -v -e -revision- -e -kafka -e -kraft -e default -e root-ca | xargs",
     )?;
     let kept = "configmap/notes configmap/orders-apply configmap/orders-provisioning-index configmap/orders-rendered-values service/orders-connect-debug secret/confluent-license\n";
     ensure!(left == kept, "{left}");

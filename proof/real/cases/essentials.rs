@@ -48,7 +48,7 @@ fn drain(stand: &mut Stand) -> Result<String> {
     let client = Client::outside(cluster, &two, Line::V8)?;
     client.make_topic(TOPIC, 4, 1)?;
     let producer = client.produce(TOPIC, None, Some(20), PATIENT)?;
-    Applier::of(cluster, &two.with(&["--set", "kafka.replicas=1"]), &[])?
+    Applier::of(cluster, &two.with(&["--set", "kafka.replicas=1"]), &["--accept", "single-copy"])?
         .ends(0, &["To move: ", "Broker 1 is empty and unregistered"])?;
     ensure!(two.pods(cluster, "kafka")?.len() == 1, "the drained broker still runs");
     Ok(intact(&client, TOPIC, vec![producer])?.1)

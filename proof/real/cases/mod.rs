@@ -18,6 +18,7 @@ mod migrating;
 mod misfortune;
 mod mistakes;
 mod nodes;
+mod operating;
 mod planning;
 mod provisioning;
 mod quorum;
@@ -134,6 +135,7 @@ pub const CASES: &[&[Case]] = &[
     growing::CASES,
     nodes::CASES,
     essentials::CASES,
+    operating::CASES,
     planning::CASES,
     scaling::CASES,
     strict::CASES,

@@ -1,7 +1,7 @@
 //! `cpgen status`.
 
 mod facts;
-mod screen;
+pub(super) mod screen;
 
 use std::thread;
 use std::time::{Duration, Instant};
@@ -114,7 +114,7 @@ fn aim_commands(platform: &mut Health, args: &Status) {
 }
 
 /// Escapes the characters that JSON allows in strings, but that would control a terminal.
-fn escaped(json: &str) -> String {
+pub(super) fn escaped(json: &str) -> String {
     let mut text = String::with_capacity(json.len());
     for character in json.chars() {
         match character != '\n' && is_hidden(character) {

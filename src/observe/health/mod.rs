@@ -248,7 +248,10 @@ pub fn diagnose(observation: &Observation) -> Health {
 /// Returns the unfinished stage and the holder of the lock.
 fn progress(observation: &Observation, findings: &mut Findings) -> (Fact<Option<String>>, Fact<Option<String>>) {
     let stage = observation.record.map(|record| record.as_ref().and_then(record::stage).map(str::to_owned));
-    let lock = observation.lock.map(|lease| lease.as_ref().map(|lease| record::holder(lease).to_owned()));
+    let lock = observation.lock.map(|lease| {
+        let held = lease.as_ref().filter(|lease| !record::is_expired(lease, observation.time));
+        held.map(|lease| record::holder(lease).to_owned())
+    });
     if let (Fact::Known(Some(stage)), Fact::Known(None)) = (&stage, &lock) {
         let resume = observation.record.known().and_then(Option::as_ref).and_then(record::resume);
         let warning = Problem::new("unfinished-plan", stage, "this stage is unfinished, and no run has the lock");

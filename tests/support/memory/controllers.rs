@@ -20,7 +20,7 @@ fn replicas(workload: &Value) -> u64 {
     workload["spec"]["replicas"].as_u64().unwrap_or(1)
 }
 
-fn is_ready(pod: &Value) -> bool {
+pub(super) fn is_ready(pod: &Value) -> bool {
     pod["status"]["conditions"][0]["status"] == "True"
 }
 
@@ -57,13 +57,23 @@ impl World {
             object["status"]["observedGeneration"] = object["metadata"]["generation"].clone();
             self.store(object);
         }
+        self.replicate();
         self.versions > before
     }
 
     /// Follows a write.
     pub(super) fn react(&mut self, old: Option<&Value>, new: Option<&Value>) {
         let Some(object) = new.or(old) else { return };
+        let live_files = self.get(&format!("configmap/{}-live", name(object)));
+        let is_planned_stop = live_files.is_some_and(|map| map["data"]["stop-until"].is_string());
         match text(object, "/kind") {
+            "Pod" if new.is_none() => self.stop_node(object),
+            "StatefulSet" if new.is_none() && is_planned_stop => {
+                let is_broker = |pod: &Value| label(pod, "app.kubernetes.io/name") == "kafka";
+                if !is_broker(object) && self.of_kind("Pod").any(is_broker) {
+                    self.violations.push(format!("{} stops before the brokers", name(object)));
+                }
+            }
             "StatefulSet"
                 if old.map(|set| &set["spec"]) != new.map(|set| &set["spec"])
                     && object["metadata"]["annotations"][STOPPED].is_null() =>
@@ -113,6 +123,7 @@ impl World {
         let container = json!({ "name": "main", "ready": false, "restartCount": 5, "state": last, "lastState": last });
         let ready = json!({ "type": "Ready", "status": if crashes { "False" } else { "True" } });
         pod["status"] = json!({ "phase": "Running", "conditions": [ready], "containerStatuses": Vec::from_iter(crashes.then_some(container)) });
+        self.start_node(&mut pod, template);
         pod
     }
 

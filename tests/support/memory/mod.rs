@@ -3,16 +3,18 @@
 
 mod controllers;
 pub mod fields;
+mod kafka;
 mod server;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 
-use cpgen::cluster::ObjectRef;
+use cpgen::cluster::{Kubectl, ObjectRef};
 use cpgen::commands::{Failure, Host, Prepared};
 use serde_json::Value;
 
+pub use kafka::Kafka;
 pub use server::Manager;
 
 pub const NAMESPACE: &str = "streaming";
@@ -34,6 +36,8 @@ pub struct World {
     pub refused: Option<&'static str>,
     /// Jobs with this label `cpgen.dev/stage` fail.
     pub failing: Option<&'static str>,
+    /// With it, the nodes answer what `cpgen status` asks.
+    pub kafka: Option<Kafka>,
     /// The writes at which runs have ended with [`End::AtNewWrite`].
     known_writes: BTreeSet<String>,
 }
@@ -88,8 +92,12 @@ impl Memory {
 
 impl World {
     pub fn run(&mut self, command: &Prepared, end: End) -> Outcome {
+        self.run_with(|kubectl, host| command.run(kubectl, host), end)
+    }
+
+    pub fn run_with(&mut self, command: impl Fn(&dyn Kubectl, &dyn Host) -> Result<u8, Failure>, end: End) -> Outcome {
         let memory = Memory(Mutex::new(State { world: std::mem::take(self), end, ..State::default() }));
-        let result = command.run(&memory, &memory);
+        let result = command(&memory, &memory);
         let State { world, is_dead, mut said, calls, writes, time, .. } = memory.0.into_inner().unwrap();
         *self = world;
         let code = result.unwrap_or_else(|failure| {
@@ -121,6 +129,10 @@ impl World {
 impl Host for Memory {
     fn now(&self) -> Duration {
         self.state().time
+    }
+
+    fn unix_time(&self) -> i64 {
+        1_800_000_000
     }
 
     /// The controllers stand still, so that the next run finds the cluster as the killed one has left it.

@@ -196,6 +196,10 @@ impl Kubectl for Memory {
         self.call(|_| Ok(Server { context: Some("memory".to_owned()), version: "v1.34.0".to_owned(), minor: Some(34) }))
     }
 
+    fn url(&self) -> Result<Option<String>> {
+        self.call(|_| Ok(Some("https://memory.test:443".to_owned())))
+    }
+
     fn default_namespace(&self) -> Result<String> {
         self.call(|_| Ok(NAMESPACE.to_owned()))
     }
@@ -222,8 +226,17 @@ impl Kubectl for Memory {
     /// Every Secret exists, with the keys that the platforms of the tests read.
     fn outlines(&self, _: &str, _: &str, names: &[&str]) -> Result<Vec<Outline>> {
         let keys = ["client", "controller", "internal"].map(str::to_owned);
-        let outline = |name: &&str| Outline { name: (*name).to_owned(), keys: keys.clone().into(), is_default: true };
-        self.call(|_| Ok(names.iter().chain(&["standard", "fast"]).map(outline).collect()))
+        let outline = |name: &str, object: &Value| {
+            let owners = object["metadata"]["ownerReferences"].as_array().into_iter().flatten();
+            let owners = owners.map(|owner| text(owner, "/uid").to_owned()).collect();
+            Outline { name: name.to_owned(), keys: keys.clone().into(), owners, is_default: true }
+        };
+        self.call(|state| {
+            let stored = state.world.of_kind("Secret").map(|secret| outline(text(secret, "/metadata/name"), secret));
+            Ok(stored
+                .chain(names.iter().chain(&["standard", "fast"]).map(|name| outline(name, &Value::Null)))
+                .collect())
+        })
     }
 
     fn apply(&self, _: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
@@ -287,8 +300,10 @@ impl Kubectl for Memory {
         self.call(|_| Ok(String::new()))
     }
 
-    fn exec(&self, _: &Exec) -> Result<String> {
-        self.call(|_| Err(Error::new(ErrorKind::Unavailable, "no process runs here")))
+    fn exec(&self, request: &Exec) -> Result<String> {
+        self.call(|state| {
+            state.world.survey(request.arguments).ok_or(Error::new(ErrorKind::Unavailable, "no process runs here"))
+        })
     }
 
     /// The controllers take one step in each second.

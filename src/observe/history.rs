@@ -1,0 +1,104 @@
+//! The revisions of a platform: one ConfigMap `NAME-revision-N` each, of format 1.
+
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use crate::cluster::{Kubectl, ObjectRef, Query, Result};
+use crate::manifest::json::text;
+
+/// With the platform's own label, revisions would count as objects that are no longer rendered.
+pub const LABEL: &str = "cpgen.dev/history";
+const FORMAT: &str = "1";
+
+/// One state that a run has led to, or has tried to. A new field needs a default.
+#[derive(Clone, Default, Deserialize, Serialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct Revision {
+    pub number: u64,
+    /// The version of cpgen that has written it.
+    pub version: String,
+    pub result: Outcome,
+    /// What differs from the revision before.
+    pub changes: Vec<String>,
+    /// The points of no return that the way here has passed.
+    pub passed: Vec<String>,
+    /// The revision that `cpgen rollback` has taken the values from.
+    pub rollback_to: Option<u64>,
+    /// A checksum of its manifests.
+    pub digest: String,
+    /// True if its values alone do not render these manifests, because the run had `--templates` or `--exceptions`.
+    pub needs_files: bool,
+    /// When it began, by the clock of the API server.
+    #[serde(skip)]
+    pub time: String,
+    /// Its packed values. Empty for a folder of `cpgen render`.
+    #[serde(skip)]
+    pub values: String,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Deserialize, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Outcome {
+    /// Its run goes on, or has been killed or interrupted.
+    #[default]
+    Unfinished,
+    /// Its run has ended with an error, or at a risk that was not accepted.
+    Stopped,
+    Complete,
+    /// A run has found these values in the cluster. Another program or an older cpgen has applied them.
+    Found,
+}
+
+impl Outcome {
+    pub fn word(self) -> &'static str {
+        match self {
+            Outcome::Unfinished => "unfinished",
+            Outcome::Stopped => "stopped",
+            Outcome::Complete => "complete",
+            Outcome::Found => "found",
+        }
+    }
+}
+
+impl Revision {
+    /// True if the platform has run with it.
+    pub fn is_reached(&self) -> bool {
+        matches!(self.result, Outcome::Complete | Outcome::Found)
+    }
+
+    pub fn reference(&self, platform: &str) -> ObjectRef {
+        ObjectRef::new("", "ConfigMap", &format!("{platform}-revision-{}", self.number))
+    }
+
+    pub fn config_map(&self, platform: &str) -> Value {
+        json!({
+            "apiVersion": "v1",
+            "kind": "ConfigMap",
+            "metadata": { "name": self.reference(platform).name, "labels": { LABEL: platform } },
+            "data": { "format": FORMAT, "revision.json": json!(self).to_string() },
+            "binaryData": { "values": self.values },
+        })
+    }
+
+    /// A revision of another format keeps its number, and has no values.
+    fn of(config_map: &Value) -> Option<Revision> {
+        let number = text(config_map, "/metadata/name").rsplit_once("-revision-")?.1.parse::<u32>().ok()?.into();
+        let time = text(config_map, "/metadata/creationTimestamp").to_owned();
+        let read = serde_json::from_str(text(config_map, "/data/revision.json")).ok();
+        Some(match read.filter(|_| text(config_map, "/data/format") == FORMAT) {
+            Some(read) => Revision { number, time, values: text(config_map, "/binaryData/values").to_owned(), ..read },
+            None => {
+                let changes = vec!["(this version of cpgen cannot read it)".to_owned()];
+                Revision { number, time, changes, ..Revision::default() }
+            }
+        })
+    }
+}
+
+/// Returns the revisions, the oldest first.
+pub fn read(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Vec<Revision>> {
+    let query = Query::new(Some(namespace), &["configmap"]).label(LABEL, Some(platform));
+    let mut revisions: Vec<Revision> = kubectl.list(&query)?.complete()?.iter().filter_map(Revision::of).collect();
+    revisions.sort_by_key(|revision| revision.number);
+    Ok(revisions)
+}

@@ -1,0 +1,99 @@
+//! Kafka's nodes, as far as a restart sees them. A new broker is Ready long before it has caught up.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use super::controllers::is_ready;
+use super::{World, label, text};
+
+#[derive(Clone, Default)]
+pub struct Kafka {
+    /// The steps until each broker is in all its ISRs again.
+    pub behind: BTreeMap<String, u32>,
+    /// The controller that leads while it runs. Otherwise the first one does.
+    pub leader: String,
+    /// The pods that cpgen has deleted, in order.
+    pub stopped: Vec<String>,
+    /// This broker never catches up after a restart.
+    pub slow: Option<&'static str>,
+}
+
+fn name(pod: &Value) -> &str {
+    text(pod, "/metadata/name")
+}
+
+fn is_broker(pod: &Value) -> bool {
+    label(pod, "app.kubernetes.io/name") == "kafka"
+}
+
+impl World {
+    pub(super) fn start_node(&mut self, pod: &mut Value, template: &Value) {
+        let main = &template["spec"]["containers"][0];
+        let waits =
+            main["env"].as_array().into_iter().flatten().filter(|entry| text(entry, "/name").starts_with("CPGEN_WAIT"));
+        pod["spec"]["containers"] =
+            json!([{ "name": main["name"], "ports": main["ports"], "env": Vec::from_iter(waits) }]);
+        let live =
+            template["spec"]["volumes"].as_array().into_iter().flatten().filter(|volume| volume["name"] == "live");
+        pod["spec"]["volumes"].as_array_mut().unwrap().extend(live.cloned());
+        let Some(kafka) = self.kafka.as_mut().filter(|_| is_ready(pod)) else { return };
+        pod["status"]["podIP"] = "10.0.0.1".into();
+        pod["status"]["containerStatuses"] =
+            json!([{ "name": main["name"], "ready": true, "state": { "running": {} } }]);
+        if is_broker(pod) && kafka.stopped.last().is_some_and(|last| last == name(pod)) {
+            kafka.behind.insert(name(pod).to_owned(), 12);
+        }
+    }
+
+    /// Follows the deletion of a pod by cpgen.
+    pub(super) fn stop_node(&mut self, pod: &Value) {
+        let wanted: u64 = self.of_kind("StatefulSet").filter_map(|set| set["spec"]["replicas"].as_u64()).sum();
+        let ready = self.of_kind("Pod").filter(|other| is_ready(other)).count() as u64;
+        let Some(kafka) = &mut self.kafka else { return };
+        if is_ready(pod) && (ready + 1 < wanted || !kafka.behind.is_empty()) {
+            self.violations.push(format!("{} stops while another node is away or behind", name(pod)));
+        }
+        kafka.stopped.push(name(pod).to_owned());
+    }
+
+    pub(super) fn replicate(&mut self) {
+        let Some(Kafka { behind, slow, .. }) = &mut self.kafka else { return };
+        for (_, steps) in behind.iter_mut().filter(|(pod, _)| Some(pod.as_str()) != *slow) {
+            *steps -= 1;
+            self.versions += 1;
+        }
+        behind.retain(|_, steps| *steps > 0);
+    }
+
+    /// Returns what survey.sh prints for these tasks.
+    pub(super) fn survey(&self, tasks: &[&str]) -> Option<String> {
+        let kafka = self.kafka.as_ref()?;
+        let pods = || self.of_kind("Pod").filter(|pod| is_ready(pod));
+        let controllers: Vec<&str> = pods().filter(|pod| !is_broker(pod)).map(name).collect();
+        let leader = controllers.iter().find(|pod| **pod == kafka.leader).or(controllers.first()).copied();
+        let answer = |task: &&str| {
+            let words: Vec<&str> = task.split(' ').collect();
+            let beans = match words[..] {
+                ["jolokia", _, "b", ..] => vec![
+                    ("server:type=KafkaServer,name=BrokerState", 3),
+                    ("server:type=ReplicaManager,name=LeaderCount", 1),
+                    ("server:type=ReplicaManager,name=UnderReplicatedPartitions", kafka.behind.len()),
+                    ("server:type=ReplicaManager,name=UnderMinIsrPartitionCount", 0),
+                    ("server:type=ReplicaManager,name=ReassigningPartitions", 0),
+                ],
+                ["jolokia", pod, ..] => vec![
+                    ("controller:type=KafkaController,name=ActiveControllerCount", usize::from(leader == Some(pod))),
+                    ("controller:type=KafkaController,name=GlobalPartitionCount", 3),
+                    ("controller:type=KafkaController,name=OfflinePartitionsCount", 0),
+                ],
+                _ => Vec::new(),
+            };
+            let values: Value =
+                beans.into_iter().map(|(bean, value)| (format!("kafka.{bean}"), json!({ "Value": value }))).collect();
+            let output = if words[0] == "jolokia" { json!({ "value": values }).to_string() } else { String::new() };
+            [words[0], words[1], "0", &output, ""].join("\0")
+        };
+        Some(tasks.iter().map(answer).collect())
+    }
+}
