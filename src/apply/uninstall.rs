@@ -20,6 +20,7 @@ use super::risks::{DELETE_PVC, Objection, UNCHECKED_REQUIREMENT};
 use super::session::Session;
 use super::{Error, Result, listed, preflight, shortened};
 use crate::cluster::{Cascade, ErrorKind, ObjectRef, Outline, Patch, Query};
+use crate::manifest::is_runner;
 use crate::manifest::json::text;
 use crate::observe::rollout::pods_of;
 use crate::observe::{self, history, pod};
@@ -42,7 +43,8 @@ impl Session<'_> {
         let running = observe::read(self.kubectl, self.namespace, self.platform)?;
         observation.pods = running.map_or(observation.pods, |running| running.pods);
         let inventory = Inventory::new(&observation, &self.terms, &[]);
-        let objects: Vec<&Value> = inventory.own().collect();
+        let of_runner = observation.objects.iter().filter(|object| is_runner(object));
+        let objects: Vec<&Value> = inventory.own().chain(of_runner).collect();
         let is_ours = |pod: &&Value| {
             let is_selected = |object: &&Value| !pods_of(object, std::slice::from_ref(*pod)).is_empty();
             pod::is_stopping(pod)

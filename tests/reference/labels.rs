@@ -45,6 +45,7 @@ const LABELS: &[Entry] = &[
         "the ConfigMap and Lease of [`cpgen apply`](../apply.md)",
         "The platform. They lack `cpgen.dev/platform`, so that they are not pruned.",
     ],
+    ["cpgen.dev/history", "the ConfigMaps of [`cpgen history`](../day-two.md#roll-back)", "The same."],
     [
         "cpgen.dev/backup",
         "the VolumeSnapshots of a [backup](../recovery.md#back-up-the-pvcs)",
@@ -85,6 +86,11 @@ const ANNOTATIONS: &[Entry] = &[
     ],
     ["cpgen.dev/issued-for", "the same", "What a certificate was made for. If that changes, it is issued again."],
     ["cpgen.dev/restored-from", "what a restore creates", "The uid of the VolumeSnapshot in the backup."],
+    [
+        "cpgen.dev/stop-at",
+        "pods, during `cpgen uninstall`",
+        "When they stop. It makes the kubelet fetch their ConfigMap.",
+    ],
     ["cpgen.dev/heartbeat", "the Lease of `cpgen apply`", "It changes with each renewal."],
     [
         "cpgen.dev/runner-id",

@@ -77,10 +77,11 @@ pub(crate) fn restore(snapshots: &Snapshots, side: &Side, request: &Request) -> 
 }
 
 /// True if brokers take their rack from wherever their new volumes are, and a Job of cpgen can repair the replicas.
-fn may_change_racks(State { values, platform, .. }: &State) -> bool {
+fn may_change_racks(state: &State) -> bool {
+    let State { values, platform, .. } = state;
     values.kafka.reads_zone_label(platform.kubernetes_minor)
         && platform.cluster.brokers().filter(|broker| broker.rack.is_none()).count() > 2
-        && operations::runs_on(values.kafka.version.as_ref().unwrap_or(&values.platform.version))
+        && operations::runs_on(state.program_version())
         && !values.is_self_balancing()
 }
 
