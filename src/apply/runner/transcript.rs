@@ -25,6 +25,10 @@ impl Host for Transcript<'_> {
         self.host.now()
     }
 
+    fn unix_time(&self) -> i64 {
+        self.host.unix_time()
+    }
+
     fn sleep(&self, time: Duration) {
         self.host.sleep(time);
     }
