@@ -12,6 +12,9 @@ namespace: null
 kubernetes:
   # Minor version of the cluster, such as `1.34`. Some features depend on it. `--kube-version` overrides it.
   version: "1.37"
+  # The only cluster that `cpgen apply` may change: the UID of its namespace `kube-system`, or the URL of its
+  # API server as the kubeconfig has it. Unset: any.
+  cluster: null
   # DNS domain of the cluster.
   clusterDomain: cluster.local
   # The service mesh that adds a proxy to the pods. Unset: none.

@@ -12,7 +12,6 @@ const DRILL: &str = "\n\nThe first stage changes nothing. Alone it is a drill: c
 #[command(defer = true)]
 pub enum Plan {
     /// Write the stages and rollbacks that lead safely from the running values to new ones.
-    #[command(after_help = examples::of("plan change"))]
     Change(PlanChange),
     /// Reassign partitions evenly over the brokers, also those of an external Kafka.
     #[command(after_help = examples::of("plan rebalance"))]
@@ -58,7 +57,7 @@ pub struct PlanInput {
 #[derive(Args, Debug)]
 #[command(
     mut_arg("files", |files| files.help("Base values file for both OLD and NEW. Repeat it for several").long_help(None)),
-    after_help = "Flags that set values apply to both OLD and NEW."
+    after_help = examples::of("plan change") + "\n\nFlags that set values apply to both OLD and NEW."
 )]
 pub struct PlanChange {
     /// The values file of the platform as it runs, or `-` for standard input.

@@ -123,9 +123,17 @@ data:
       return 0
     }
 
-    # is_planned_stop: whether a backup stops all nodes at once.
+    # is_planned_stop: whether a backup or `cpgen uninstall` stops all nodes at once.
     is_planned_stop() {
       [ "$(cat /etc/cpgen/live/stop-until 2>/dev/null)" -gt "$(printf '%(%s)T' -1)" ] 2>/dev/null
+    }
+
+    # stop_together: waits for the second in which all combined nodes stop. A broker that stops after the rest of its quorum would
+    # wait five minutes for a controller, and kubelets start their hooks seconds apart.
+    stop_together() {
+      local second
+      second=$(cat /etc/cpgen/live/stop-at 2>/dev/null)
+      while [ "$(printf '%(%s)T' -1)" -lt "$second" ] 2>/dev/null && ((SECONDS < 60)); do sleep 0.1; done
     }
 
     # is_alone FILE...: whether all other servers in these lists are gone, as when the namespace is deleted.

@@ -170,7 +170,10 @@ data:
 
     is_open 127.0.0.1 "$CPGEN_READY_PORT" || { await_handler; exit; }
     [ -e /tmp/without-jolokia ] && exit 0
-    is_planned_stop && exit 0
+    if is_planned_stop; then
+      [ ! -f /etc/cpgen/live/members ] || stop_together
+      exit 0
+    fi
     [ ! -f /etc/cpgen/live/members ] || . /etc/cpgen/live/majority.sh
     turn=0 turns=1 quiet=0
     [ ! -f /etc/cpgen/live/turn ] || read -r turn turns quiet </etc/cpgen/live/turn
@@ -214,9 +217,17 @@ data:
       return 0
     }
 
-    # is_planned_stop: whether a backup stops all nodes at once.
+    # is_planned_stop: whether a backup or `cpgen uninstall` stops all nodes at once.
     is_planned_stop() {
       [ "$(cat /etc/cpgen/live/stop-until 2>/dev/null)" -gt "$(printf '%(%s)T' -1)" ] 2>/dev/null
+    }
+
+    # stop_together: waits for the second in which all combined nodes stop. A broker that stops after the rest of its quorum would
+    # wait five minutes for a controller, and kubelets start their hooks seconds apart.
+    stop_together() {
+      local second
+      second=$(cat /etc/cpgen/live/stop-at 2>/dev/null)
+      while [ "$(printf '%(%s)T' -1)" -lt "$second" ] 2>/dev/null && ((SECONDS < 60)); do sleep 0.1; done
     }
 
     # is_alone FILE...: whether all other servers in these lists are gone, as when the namespace is deleted.
