@@ -185,7 +185,9 @@ impl<'a> Client<'a> {
     /// Reads a topic from its beginning until all of these values have arrived or no more records come. Returns how
     /// many are missing. There may be additional records, whose acknowledgement was lost.
     pub fn missing(&self, topic: &str, wanted: &BTreeSet<String>) -> Result<usize> {
-        let group = format!("reader-{topic}-{}", wanted.len());
+        // A group that has read before would begin at its offsets.
+        static READS: AtomicU32 = AtomicU32::new(1);
+        let group = format!("reader-{topic}-{}", READS.fetch_add(1, Ordering::Relaxed));
         let mut command = self.command("kafka-verifiable-consumer")?;
         command.args(["--bootstrap-server", &self.bootstrap, "--topic", topic, "--group-id", &group, "--verbose"]);
         command.args(["--reset-policy", "earliest"]);

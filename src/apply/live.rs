@@ -12,7 +12,7 @@ use crate::change::{SECTIONS, is_state_file};
 use crate::cluster::{Kubectl, ObjectRef, Query};
 use crate::manifest::{CARRIED_VALUES, Object};
 use crate::model::resolved::PLATFORM_LABEL;
-use crate::observe::history::{self, Revision};
+use crate::observe::history::{self, Outcome, Revision};
 use crate::pipeline::carried;
 use crate::plan::{self, Request, Side};
 
@@ -96,7 +96,10 @@ pub(crate) fn revision_values(
 ) -> Result<LiveValues> {
     let revisions = history::read(kubectl, namespace, platform)?;
     let revision = numbered(&revisions, number)?;
-    let note = revision.needs_files.then(|| NEEDS_FILES.to_owned());
+    let found = "cpgen has found this revision in the cluster; if it had no record, its topics, users, connectors and schemas are \
+                 those of the next revision";
+    let note = revision.needs_files.then_some(NEEDS_FILES).or((revision.result == Outcome::Found).then_some(found));
+    let note = note.map(str::to_owned);
     Ok(LiveValues { side: side_of(revision)?, note })
 }
 

@@ -3,7 +3,8 @@
 //! Each turn observes the platform anew, and then waits, or deletes the next of the pods that ran at the start.
 //!
 //! - A pod that is Ready goes only while [`roll::obstacle`] finds nothing, for it and for the pod before it.
-//! - A pod that is down at the start goes first and at once, because the platform already does without it.
+//! - A pod that is down at the start goes first and at once. One that runs without being Ready may have the only complete replica,
+//!   so it goes at once only if the user has named it alone.
 //! - The leaders are looked up in each turn, so the pod that leads then is the last.
 //! - It stores nothing. After a kill, the same command restarts all of its pods again.
 
@@ -50,11 +51,14 @@ impl Session<'_> {
         }
         self.console.object(preflight::owners(&Inventory::new(&observation, &self.terms, &[])));
         self.console.say(format!("  restart: {}", listed(&Vec::from_iter(pods.iter().map(|pod| pod::name(pod))))));
-        let is_alone =
-            |pod: &&&Value| roll::workload_of(&observation, pod).is_some_and(|set| set["spec"]["replicas"] == 1);
+        let has_one_broker = roll::chosen(&observation, Some("kafka")).len() == 1;
+        let is_alone = |pod: &&&Value| match pod::component(pod) {
+            "kafka" => has_one_broker,
+            _ => roll::workload_of(&observation, pod).is_some_and(|set| set["spec"]["replicas"] == 1),
+        };
         let single: Vec<&str> = pods.iter().filter(is_alone).map(|pod| pod::name(pod)).collect();
         if !single.is_empty() {
-            self.console.say(format!("  no other pod of the same workload serves meanwhile: {}", listed(&single)));
+            self.console.say(format!("  no other pod serves while these are away: {}", listed(&single)));
         }
         self.console.settle()?;
         if !self.options.is_dry_run {
@@ -74,7 +78,8 @@ impl Session<'_> {
     fn roll(&mut self, chosen: &[&Value]) -> Result<()> {
         let mut remaining: BTreeSet<&str> = chosen.iter().map(|pod| uid(pod)).collect();
         // A pod that fails during the run is a reason to stop, and not to go on.
-        let was_down: BTreeSet<&str> = chosen.iter().filter(|pod| !pod::is_ready(pod)).map(|pod| uid(pod)).collect();
+        let is_down = |pod: &&&Value| !pod::is_ready(pod) && (!pod::is_running(pod) || chosen.len() == 1);
+        let was_down: BTreeSet<&str> = chosen.iter().filter(is_down).map(|pod| uid(pod)).collect();
         let (total, mut stopped, mut why) = (remaining.len() as u64, None::<Value>, String::new());
         let result = self.until(Some(&self.query(&["pod"])), |session, turn| {
             // Asking Kafka takes several calls, and is of no use while the pod is away.
@@ -125,7 +130,8 @@ impl Session<'_> {
         self.console.say(format!("  stopping {}", pod::name(pod)));
         self.aftermath = Some(format!("Kubernetes replaces {}, and no further pod stops", pod::name(pod)));
         self.kubectl.delete(self.namespace, &[ObjectRef::of(pod)], Cascade::Background)?;
-        if pod::component(pod) == "kafka" {
+        // A pod that was not Ready has not passed the checks, so its hook still protects the others.
+        if pod::component(pod) == "kafka" && pod::is_ready(pod) {
             let (container, timeout) = (pod::main(pod)["name"].as_str(), Duration::from_secs(10));
             // If this fails, the pod only waits for its turn.
             let _ = self.kubectl.exec(&Exec {

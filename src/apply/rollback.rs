@@ -3,7 +3,7 @@
 //! 1. Choose the revision. Without a number, that is the latest one that has run, other than the one that runs. An unfinished
 //!    rollback keeps its choice, so that the same command continues it.
 //! 2. Refuse if a later revision has passed a point of no return, or if another program has since.
-//! 3. Object to what old values would undo in Kafka: revoked access, and newer topics.
+//! 3. Object if users get revoked access back. The plan itself names the topics that it deletes.
 //! 4. Go on as `cpgen apply -f` does with these values.
 
 use kube_verdict::pod::items;
@@ -14,9 +14,9 @@ use super::live::{NEEDS_FILES, Provisioned, carried_reference, numbered, side_of
 use super::revisions::points_between;
 use super::risks::Objection;
 use super::session::Session;
-use super::{Error, Result, listed, requirements, shortened};
+use super::{Error, Result, listed, requirements};
 use crate::change::plain;
-use crate::change::risks::{NEWER_TOPIC, REVIVED_USER};
+use crate::change::risks::REVIVED_USER;
 use crate::observe::history::{self, Revision};
 use crate::pipeline::carried;
 use crate::plan::{self, Side};
@@ -58,7 +58,8 @@ impl Session<'_> {
         self.check_cluster(objects)?;
         requirements::check(self.kubectl, self.namespace, objects, &mut self.console)?;
         let observation = self.survey(objects)?;
-        self.console.object(undone(&Provisioned::of(&observation.objects), &Provisioned::of(values_of(objects))));
+        self.console
+            .object(revived_users(&Provisioned::of(&observation.objects), &Provisioned::of(values_of(objects))));
         self.bring_to(&side, objects, &observation)
     }
 }
@@ -81,32 +82,19 @@ fn is_present(entry: &Value) -> bool {
     entry["absent"] != true
 }
 
-/// The diff of the plan names what a team's Job deletes because it is no longer listed.
-fn undone(running: &Provisioned, target: &Provisioned) -> Vec<Objection> {
-    let is_revived = |(name, user): &(&String, &Value)| {
-        let Some(now) = running.get("users", name).filter(|now| is_present(now)) else { return is_present(user) };
-        let lacks_acl = |wanted: &Value, granted: &Value, permission: &str| {
-            let mut acls = items(wanted, "acls").filter(|acl| acl["permission"] == permission);
-            acls.any(|acl| !items(granted, "acls").any(|other| other == acl))
-        };
-        is_present(user) && (lacks_acl(user, now, "allow") || lacks_acl(now, user, "deny"))
+fn revived_users(running: &Provisioned, target: &Provisioned) -> Option<Objection> {
+    let lacks_acl = |wanted: &Value, granted: &Value, permission: &str| {
+        let mut acls = items(wanted, "acls").filter(|acl| acl["permission"] == permission);
+        acls.any(|acl| !items(granted, "acls").any(|other| other == acl))
     };
-    let is_newer =
-        |(name, topic): &(&String, &Value)| !is_present(topic) && running.get("topics", name).is_none_or(is_present);
-    let users: Vec<&str> = target.entries("users").filter(is_revived).map(|(name, _)| plain(name)).collect();
-    let topics: Vec<&String> = target.entries("topics").filter(is_newer).map(|(name, _)| name).collect();
-    let mut objections = Vec::new();
-    if !users.is_empty() {
-        let text =
-            format!("these users get a login or ACLs back that newer values have taken away: {}", shortened(&users));
-        objections.push(Objection::new(REVIVED_USER, text));
-    }
-    if !topics.is_empty() {
-        let text = format!(
-            "the revision has `state: absent` for topics that may have been made again since, so they are deleted with their records: {}",
-            listed(&topics)
-        );
-        objections.push(Objection::new(NEWER_TOPIC, text));
-    }
-    objections
+    let is_revived = |(name, user): &(&String, &Value)| {
+        let Some(now) = running.get("users", name).filter(|now| is_present(now)) else { return true };
+        lacks_acl(user, now, "allow")
+            || lacks_acl(now, user, "deny")
+            || user["scram"].is_object() && user["scram"] != now["scram"]
+    };
+    let users = target.entries("users").filter(|(_, user)| is_present(user)).filter(is_revived);
+    let names: Vec<&str> = users.map(|(name, _)| plain(name)).collect();
+    let text = format!("these users get a login or ACLs back that newer values have taken away: {}", listed(&names));
+    (!names.is_empty()).then(|| Objection::new(REVIVED_USER, text))
 }

@@ -34,6 +34,10 @@ fn references(objects: &[&Value]) -> Vec<ObjectRef> {
     objects.iter().map(|object| ObjectRef::of(object)).collect()
 }
 
+fn is_orphan(pod: &Value) -> bool {
+    !pod::label(pod, "statefulset.kubernetes.io/pod-name").is_empty() && pod::creator(pod).0.is_empty()
+}
+
 impl Session<'_> {
     pub(super) fn uninstall(&mut self, deletes_pvcs: bool) -> Result<()> {
         // The record lacks what another program has applied since.
@@ -47,7 +51,9 @@ impl Session<'_> {
         let objects: Vec<&Value> = inventory.own().chain(of_runner).collect();
         let is_ours = |pod: &&Value| {
             let is_selected = |object: &&Value| !pods_of(object, std::slice::from_ref(*pod)).is_empty();
+            // A killed run may have left pods without their StatefulSet.
             pod::is_stopping(pod)
+                || is_orphan(pod)
                 || objects.iter().filter(|object| object["spec"]["template"].is_object()).any(is_selected)
         };
         let pods: Vec<&Value> = observation.pods.iter().filter(is_ours).collect();
@@ -153,7 +159,8 @@ impl Session<'_> {
             self.console
                 .say(format!("  stopping {}", shortened(&Vec::from_iter(pods.iter().map(|pod| pod::name(pod))))));
         }
-        self.remove(&references(objects), Cascade::Background)?;
+        let orphans = running.iter().copied().filter(|pod| is_orphan(pod));
+        self.remove(&references(&Vec::from_iter(objects.iter().copied().chain(orphans))), Cascade::Background)?;
         self.wait_until_gone(&references(pods))
     }
 

@@ -114,6 +114,10 @@ impl Session<'_> {
 
     /// Lets the console follow what `new` accepts, and the values at the start of the change have not.
     pub(super) fn read_acceptances(&mut self, new: &Side, observation: &Observation) {
+        // What an earlier revision accepts was reviewed for another change.
+        if self.rollback_to.is_some() {
+            return;
+        }
         let origin = self.record.unfinished().and_then(|progress| progress.origin.as_ref()?.open());
         let start = origin.or_else(|| start::carried_side(observation, new).ok());
         self.console.follow(Acceptances::new(start.as_ref().map(|start| &start.tree), &new.tree));

@@ -80,7 +80,6 @@ const REGISTRY: [(Class, &[&str]); 6] = [
             "dynamic-config",
             FOREIGN_OBJECT,
             MISSING_REQUIREMENT,
-            NEWER_TOPIC,
             OTHER_OWNER,
             REVIVED_USER,
             "tiered-backup",
@@ -101,7 +100,6 @@ pub const ABANDONED_PLAN: &str = "abandoned-plan";
 pub const DELETE_PVC: &str = "delete-pvc";
 pub const FOREIGN_OBJECT: &str = "foreign-object";
 pub const MISSING_REQUIREMENT: &str = "missing-requirement";
-pub const NEWER_TOPIC: &str = "newer-topic";
 pub const OTHER_OWNER: &str = "other-owner";
 pub const REVIVED_USER: &str = "revived-user";
 pub const UNCHECKED_REQUIREMENT: &str = "unchecked-requirement";

@@ -156,9 +156,10 @@ fn a_rollback_names_revoked_users_and_newer_topics() {
         json!({ "external": external, "kafka": off, "kraft": null, "users": { "shop": user }, "topics": { "t": topic } })
     };
     let lab = Lab::new(&[("a", of(&present, &absent)), ("b", of(&absent, &json!({})))]);
-    let mut world = lab.installed("a");
+    let mut world = World::default();
+    lab.ends(&mut world, "-f a.yaml --accept topic-removed", 0, &["complete"]);
     lab.ends(&mut world, "-f b.yaml", 0, &["complete"]);
-    assert_eq!(lab.ends(&mut world, "rollback", 1, &["risk[revived-user]", "risk[newer-topic]"]).writes, 0);
+    assert_eq!(lab.ends(&mut world, "rollback", 1, &["risk[revived-user]", "risk[topic-removed]"]).writes, 0);
 }
 
 #[test]
@@ -211,6 +212,11 @@ fn a_restart_stops_if_health_does_not_return() {
     lab.ends(&mut world, "restart kafka", 1, &["--accept unhealthy"]);
     lab.ends(&mut world, "restart kafka --accept unhealthy", 1, &["no further pod stops"]);
     assert_eq!(stopped(&world), "kafka-0 kafka-1");
+    // A broker that runs without being Ready may have the only complete replica.
+    let mut pod = world.get("pod/orders-kafka-2").unwrap().clone();
+    pod["status"]["conditions"][0]["status"] = "False".into();
+    world.store(pod);
+    assert_eq!(lab.ends(&mut world, "restart kafka --accept unhealthy", 1, &["2 of 3 pods are Ready"]).writes, 0);
     // What cannot be read is not healthy.
     let mut silent = lab.installed("a");
     assert_eq!(lab.ends(&mut silent, "restart --accept unhealthy", 1, &["unknown"]).writes, 0);

@@ -44,12 +44,14 @@ fn it_has_status_objects_events_and_logs_and_no_password() {
     site.crash("orders-kafka-1", "ERROR Invalid value planted-3 for configuration\nAuthorization: Basic planted-13\n");
     site.write("orders-kafka-1", "previous", "ERROR the first run, at jdbc:postgresql://db/shop?password=planted-14\n");
     site.warn("Pod", "orders-kafka-1", "Readiness probe failed: login with planted-12");
+    site.write("orders-kafka-2", "log", "ERROR RequestHeader(apiKey=FETCH, apiVersion=17)\n");
     site.warn("Pod", "another-team-0", "not ours");
     let files = report(&site);
     for (path, content) in &files {
         assert!(!content.contains("planted") && !content.contains("not ours"), "{path}: {content}");
     }
     for (path, text) in [
+        ("logs/orders-kafka-2/kafka.log", "apiKey=FETCH"),
         ("status.txt", "not healthy"),
         ("status.json", "\"health\": \"unhealthy\""),
         ("events.txt", "Readiness probe failed"),

@@ -41,7 +41,7 @@ impl Scrubber {
     fn learn(&mut self, text: &str) {
         let pieces = text.split(|character: char| character.is_whitespace() || "\"',;&\\".contains(character));
         let first = pieces.into_iter().find(|piece| !piece.is_empty());
-        let quoted = text.split(['"', '\'']).skip(1).step_by(2).take(1);
+        let quoted = text.trim_start().strip_prefix(['"', '\'']).and_then(|rest| rest.split(['"', '\'']).next());
         let is_literal = |piece: &&str| {
             piece.len() >= SHORTEST
                 && *piece != "false"
@@ -118,8 +118,9 @@ impl Scrubber {
             let named = line
                 .split_once('=')
                 .filter(|(name, value)| looks_secret(name.trim(), "x") && looks_secret(name.trim(), value));
-            let starts =
-                marks.find(line).map(|mark| mark.end()).into_iter().chain(named.map(|(name, _)| name.len() + 1));
+            let starts = marks.find_iter(line).map(|mark| mark.end()).chain(named.map(|(name, _)| name.len() + 1));
+            // Kafka calls the type of a request its API key.
+            let starts = starts.filter(|start| !line[..*start].ends_with("Header(apiKey="));
             let start = if is_key || is_continued || block.is_some() { Some(0) } else { starts.min() };
             let (kept, secret) = line.split_at(start.unwrap_or(line.len()));
             if learns {
