@@ -25,8 +25,10 @@ use crate::manifest::json::text;
 use crate::observe::rollout::pods_of;
 use crate::observe::{self, history, pod};
 
-/// The time for the kubelets to fetch a ConfigMap, and then the time for all of them to start their preStop hooks.
-const NOTICE: Duration = Duration::from_secs(8);
+/// The time for the kubelets to fetch a ConfigMap.
+const NOTICE: Duration = Duration::from_secs(12);
+/// Combined nodes stop after so many seconds. By then the calls of kubectl and the notice are over, and all preStop hooks run.
+const LEAD_SECONDS: i64 = 40;
 /// If the run is killed before it stops the nodes, their hooks protect them again after so many seconds.
 const STOP_SECONDS: i64 = 120;
 
@@ -170,7 +172,7 @@ impl Session<'_> {
         let volumes =
             pods.iter().flat_map(|pod| items(&pod["spec"], "volumes")).filter(|volume| volume["name"] == "live");
         let maps: BTreeSet<&str> = volumes.filter_map(|volume| volume["configMap"]["name"].as_str()).collect();
-        let second = self.host.unix_time() + 2 * NOTICE.as_secs() as i64;
+        let second = self.host.unix_time() + LEAD_SECONDS;
         let files =
             json!({ "data": { "stop-at": second.to_string(), "stop-until": (second + STOP_SECONDS).to_string() } });
         let mark = json!({ "metadata": { "annotations": { "cpgen.dev/stop-at": second.to_string() } } });

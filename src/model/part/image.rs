@@ -136,7 +136,8 @@ pub struct ImageReference(pub String);
 pub(crate) fn image_reference(text: &str) -> Result<(), FormatError> {
     let (named, hash) = text.split_once('@').unwrap_or((text, ""));
     let (name, version) = named.rsplit_once(':').filter(|(_, version)| !version.contains('/')).unwrap_or((named, ""));
-    let is_pinned = !name.is_empty() && !(version.is_empty() && hash.is_empty()) && !text.ends_with([':', '@']);
+    let has_version = !version.is_empty() || !hash.is_empty();
+    let is_pinned = !name.is_empty() && has_version && !text.ends_with([':', '@']);
     if is_pinned && repository(name).and(tag(version)).and(digest(hash)).is_ok() {
         return Ok(());
     }
