@@ -241,6 +241,8 @@ const NOT_RENDERED: &[(&str, &str)] = &[
     ("qzname.checksum", "checked by its own form"),
     ("qzname.maven", "checked by its own form"),
     ("qzname.addTo", "chooses a plugin"),
+    ("gitops.runner.image", "checked by its own form"),
+    ("accept.qzname", "for `cpgen diff` and `cpgen apply` alone"),
 ];
 
 fn is_rendered(field: &Field) -> bool {

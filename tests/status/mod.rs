@@ -40,7 +40,7 @@ fn json_has_a_version_and_all_facts() {
 }
 
 #[test]
-fn thirty_pods_take_as_many_calls_as_six() {
+fn thirty_pods_take_no_more_calls_than_six() {
     let large = Site::of(&format!(
         "{}connect: {{ enabled: false }}",
         KAFKA.replace("kafka: { replicas: 3", "kafka: { replicas: 27")
@@ -48,7 +48,7 @@ fn thirty_pods_take_as_many_calls_as_six() {
     let small = kafka();
     insta::assert_snapshot!(large.screen(0));
     small.screen(0);
-    assert_eq!((large.calls().len(), small.calls().len()), (5, 5), "{:?}", large.calls());
+    assert_eq!((large.calls().len(), small.calls().len()), (3, 5), "{:?}", large.calls());
     assert_eq!(large.run(&["-A", "--all-disks"]).code, 0);
     assert_eq!(large.calls().len(), 2 + 30);
 }

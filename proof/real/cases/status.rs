@@ -195,10 +195,10 @@ fn benchmark(stand: &mut Stand) -> Result<String> {
         cluster.api.patch(&format!("{pods}/{name}/status"), &json!({ "status": state }))?;
     }
     let (many, many_calls) = measure(cluster)?;
-    ensure!(few_calls == many_calls, "{few_calls} calls for 3 pods, and {many_calls} for 30");
+    ensure!(many_calls <= few_calls, "{few_calls} calls for 3 pods, and {many_calls} for 30");
     kubectl(cluster, "delete pods -l app.kubernetes.io/component=copy")?;
     kubectl(cluster, "scale deployment --all --replicas=1")?;
-    Ok(format!("3 pods: {few}; 30 pods: {many}; {few_calls} calls"))
+    Ok(format!("3 pods: {few}; 30 pods: {many}; {few_calls} and {many_calls} calls"))
 }
 
 /// Returns the median times as text, and the number of calls.

@@ -19,7 +19,7 @@ use crate::observe::{Fact, Observation, pod};
 /// Longer than the script waits for a peer.
 const TIMEOUT: Duration = Duration::from_secs(20);
 
-/// So many brokers always measure their disks. The others are judged by the size of their partitions.
+/// Up to so many brokers all measure their disks. More are judged by the size of their partitions, because each costs a call.
 const MEASURING_BROKERS: usize = 3;
 
 /// The tasks for survey.sh, by the pod that runs them.
@@ -69,7 +69,9 @@ fn first_round(running: &[Value], reads_all_disks: bool) -> Round<'_> {
     if let Some(node) = running.iter().find(|pod| pod::is_kafka_node(pod)) {
         round.enter(node).extend(settings(node, running));
     }
-    let brokers = running.iter().filter(|pod| pod::component(pod) == "kafka").take(MEASURING_BROKERS);
+    let brokers = running.iter().filter(|pod| pod::component(pod) == "kafka");
+    let are_few = brokers.clone().count() <= MEASURING_BROKERS;
+    let brokers = brokers.filter(|_| are_few);
     let stopping = running.iter().filter(|pod| pod::is_stopping(pod)).take(MOST_AT_ONCE);
     let with_disks = running.iter().filter(|pod| reads_all_disks && !pod::disks(pod).is_empty());
     for pod in brokers.chain(stopping).chain(with_disks) {
