@@ -32,7 +32,7 @@ fn the_page_has_all_commands() {
             page += "\nIt takes the [flags that set values](#flags-that-set-values).\n";
         }
         if let Some(more) = command.get_after_help() {
-            page += &format!("\n{more}\n");
+            page += &format!("\n```text\n{more}\n```\n");
         }
         page += &rows(arguments(command).filter(|argument| !is_shared(argument)));
     }

@@ -68,7 +68,7 @@ fn flags(session: &Session, command: &str, names: &mut Names) {
                 own.insert((*name).to_owned());
                 flags(session, &format!("{command} {name}"), names);
             }
-            ("Options:", 2 | 6, _) => {
+            (_, 2 | 6, [first, ..]) if first.starts_with('-') && *first != "-" => {
                 for name in words.iter().take_while(|word| word.starts_with('-')) {
                     flag = name;
                     own.insert(flag.to_owned());

@@ -11,7 +11,7 @@ fn a_full_disk_is_a_problem_before_the_broker_stops() {
         "{}connect: {{ enabled: false }}",
         KAFKA.replace("kafka: { replicas: 3", "kafka: { replicas: 5")
     ));
-    site.write("orders-kafka-1", "var/lib/kafka/disk0/usage", "85 15");
+    site.write("orders-kafka-0", "var/lib/kafka/disk0/usage", "85 15");
     assert_eq!(site.json(0)["warnings"][0]["text"], "disk disk0 is 85 % full");
     // This broker is entered only because its partitions are large.
     site.write("orders-kafka-4", "var/lib/kafka/disk0/usage", "97 3");
