@@ -48,10 +48,10 @@ fn users(metric: &str) -> Vec<String> {
     let dashboards = dashboards().iter().filter(|dashboard| dashboard.queries().any(uses));
     let objectives = objectives().iter().filter(|objective| uses(&objective.expr));
     alerts
-        .map(|alert| format!("[{}](alerts.md#{})", alert.name, alert.name.to_lowercase()))
+        .map(|alert| format!("[{}](../alerts.md#{})", alert.name, alert.name.to_lowercase()))
         .chain(
             objectives
-                .map(|objective| format!("[objective `{}`](monitoring.md#slos-and-error-budgets)", objective.name)),
+                .map(|objective| format!("[objective `{}`](../monitoring.md#slos-and-error-budgets)", objective.name)),
         )
         .chain(dashboards.map(|dashboard| format!("dashboard *{}*", dashboard.title)))
         .collect()
@@ -60,8 +60,8 @@ fn users(metric: &str) -> Vec<String> {
 #[test]
 fn the_page_about_metrics_has_all_of_them() {
     let mut page = String::from(
-        "# Metrics\n\nThe metrics that [alerts](alerts.md) and [dashboards](monitoring.md) use. The exporter in the pods serves \
-         more: [Monitoring](monitoring.md#add-metrics) says how to choose them.\n",
+        "# Metrics\n\nThe metrics that [alerts](../alerts.md) and [dashboards](../monitoring.md) use. The exporter in the pods serves \
+         more: [Monitoring](../monitoring.md#add-metrics) says how to choose them.\n",
     );
     let mut known = BTreeSet::new();
     for group in metrics() {
@@ -79,7 +79,7 @@ fn the_page_about_metrics_has_all_of_them() {
     let used: BTreeSet<&str> =
         queries.chain(dashboards().iter().flat_map(|dashboard| dashboard.queries())).flat_map(names).collect();
     assert_eq!(used, known, "src/monitoring/metrics.yaml describes the metrics in alerts and dashboards");
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/metrics.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/reference/metrics.md");
     if std::env::var_os("CPGEN_BLESS").is_some() {
         std::fs::write(path, &page).unwrap();
     }

@@ -37,7 +37,7 @@ const LABELS: &[Entry] = &[
     ["cpgen.dev/team", "the Jobs of a [team](../teams.md)", "The key in `teams`."],
     [
         "cpgen.dev/stage",
-        "the Job of a stage of a [plan](../plans.md)",
+        "the Job of a stage of a [plan](../concepts/plans.md)",
         "What the Job does or waits for: `health`, `drain`, `migration-check`.",
     ],
     [
@@ -61,7 +61,7 @@ const ANNOTATIONS: &[Entry] = &[
     [
         "cpgen.dev/config-checksum",
         "pods",
-        "A checksum of what the pod reads at its start. A new one [restarts it](../stability.md#when-pods-restart).",
+        "A checksum of what the pod reads at its start. A new one [restarts it](../concepts/rolling.md#when-pods-restart).",
     ],
     ["cpgen.dev/reload", "ConfigMaps", "`live`: pods read it again by themselves, so it is no part of the checksum."],
     [
@@ -94,7 +94,7 @@ const ANNOTATIONS: &[Entry] = &[
     ["cpgen.dev/heartbeat", "the Lease of `cpgen apply`", "It changes with each renewal."],
     [
         "cpgen.dev/runner-id",
-        "the Job `NAME-runner-plan` of the [runner](../gitops-runner.md)",
+        "the Job `NAME-runner-plan` of the [runner](../gitops.md#use-the-runner)",
         "The id of the commit's values.",
     ],
     ["cpgen.dev/reason", "the same", "Why the runner has stopped."],

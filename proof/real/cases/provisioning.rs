@@ -185,7 +185,7 @@ impl Runs<'_> {
 
     /// Runs the command of the manual that begins so.
     fn documented(&self, start: &str) -> Result<()> {
-        let page = include_str!("../../../docs/provisioning.md");
+        let page = include_str!("../../../docs/concepts/provisioning.md");
         let line = page.lines().find(|line| line.starts_with(start)).context("the page has no such command")?;
         let line = line.replace("orders", &self.platform.name).replace("shop", &self.platform.namespace);
         self.stand.cluster.ask(&line.split(' ').skip(1).collect::<Vec<_>>())?;

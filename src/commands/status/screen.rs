@@ -153,7 +153,7 @@ impl Screen {
         }
         gaps.iter().take(MOST_PROBLEMS).for_each(|gap| self.paragraph("unknown: ", YELLOW, &gap.headline()));
         if gaps.iter().any(Gap::is_refusal) {
-            self.paragraph("    fix: ", "", "Ask for the Role in cpgen's docs/status.md.");
+            self.paragraph("    fix: ", "", "Ask for the Role in cpgen's docs/reference/status.md.");
         }
     }
 }
