@@ -112,7 +112,7 @@ impl<'a> Console<'a> {
         let names: IndexSet<&str> = self.open.iter().map(|objection| objection.name.as_str()).collect();
         match Vec::from_iter(names).join(",") {
             names if names.is_empty() => Ok(()),
-            names => Err(Error::Stopped(format!("{verb}; to go on all the same, pass --accept {names}"))),
+            names => Err(Error::Stopped(format!("{verb}; to continue anyway, pass --accept {names}"))),
         }
     }
 

@@ -39,9 +39,9 @@ impl Session<'_> {
             Step::Remove(names, _) if names.is_empty() => Ok(()),
             Step::Remove(names, cascade) => {
                 match cascade {
-                    Cascade::Orphan => {
-                        names.iter().for_each(|name| self.console.say(format!("  making {name} again; its pods go on")))
-                    }
+                    Cascade::Orphan => names
+                        .iter()
+                        .for_each(|name| self.console.say(format!("  recreating {name}; its pods go on running"))),
                     Cascade::Background => self.console.say(format!("  deleting {}", listed(names))),
                 }
                 self.remove(names, *cascade)
@@ -103,15 +103,18 @@ pub fn is_deleted(object: &Value) -> bool {
 /// Says what holds in the cluster if the run ends during a step. `None` if that is as for the step before.
 fn aftermath(step: &Step) -> Option<String> {
     match step {
-        Step::RunJob(job, _) => Some(format!("{job} goes on in the cluster, and nothing starts after it")),
+        Step::RunJob(job, _) => Some(format!("{job} goes on in the cluster, but no later step will start")),
         Step::Wait(names, _) if !names.is_empty() => {
-            Some(format!("Kubernetes goes on with {}, and nothing starts after that", shortened(names)))
+            Some(format!("Kubernetes goes on with {}, but no later step will start", shortened(names)))
         }
-        Step::Remove(names, Cascade::Orphan) if !names.is_empty() => {
-            Some(format!("{} may be deleted, so that its pods run but nothing replaces a lost one", listed(names)))
+        Step::Remove(names, Cascade::Orphan) if !names.is_empty() => Some(format!(
+            "{} may already be deleted; its pods keep running, but Kubernetes will not replace a pod that is lost",
+            listed(names)
+        )),
+        Step::ReplacePods(set) => {
+            Some(format!("some pods of {set} have not been replaced yet, and Kubernetes will not replace them"))
         }
-        Step::ReplacePods(set) => Some(format!("some pods of {set} are still old, and stay so")),
-        Step::PatchPvcs(..) => Some("the PVCs go on growing".to_owned()),
+        Step::PatchPvcs(..) => Some("Kubernetes continues to expand the PVCs".to_owned()),
         Step::Apply(_) | Step::Create(_) => {
             Some("Kubernetes rolls out the objects that have been applied so far".to_owned())
         }

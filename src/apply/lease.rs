@@ -42,7 +42,7 @@ struct Renewal {
 }
 
 fn busy(holder: &str) -> Error {
-    Error::Stopped(format!("{holder} is applying this platform; try again when that has ended"))
+    Error::Stopped(format!("{holder} is applying this platform; try again when that run has ended"))
 }
 
 impl<'a> Lease<'a> {
@@ -71,7 +71,7 @@ impl<'a> Lease<'a> {
         let version = &found["metadata"]["resourceVersion"];
         let seconds = DURATION.as_secs();
         console.say(format!(
-            "{} has the lock; if it has been killed, the lock expires within {seconds} s",
+            "{} has the lock; if that run has been killed, the lock expires within {seconds} s",
             holder(&found)
         ));
         let begin = self.host.now();

@@ -69,9 +69,9 @@ pub(crate) fn live_values(
         // The digests do not cover provisioning.
         let is_provisioned = |own: &[Object]| Provisioned::of(values_of(own)) == Provisioned::of(&config_maps);
         let note = match record.unfinished() {
-            Some(Progress { folder, .. }) => {
-                Some(format!("a plan is unfinished at {folder}; `cpgen history` has the revision that it leads to"))
-            }
+            Some(Progress { folder, .. }) => Some(format!(
+                "a plan is unfinished at {folder}; `cpgen history` lists the revision that this plan leads to"
+            )),
             None if plan::render(&side, request).is_ok_and(|own| !is_provisioned(own.objects())) => Some(
                 "OUTDATED: the cluster has other topics, users, connectors or schemas than the last `cpgen apply`"
                     .to_owned(),
@@ -96,19 +96,19 @@ pub(crate) fn revision_values(
 ) -> Result<LiveValues> {
     let revisions = history::read(kubectl, namespace, platform)?;
     let revision = numbered(&revisions, number)?;
-    let found = "cpgen has found this revision in the cluster; if it had no record, its topics, users, connectors and schemas are \
-                 those of the next revision";
+    let found = "another program applied this revision, and cpgen found it in the cluster; if cpgen had no record of its values, \
+                 the topics, users, connectors and schemas are taken from the next revision";
     let note = revision.needs_files.then_some(NEEDS_FILES).or((revision.result == Outcome::Found).then_some(found));
     let note = note.map(str::to_owned);
     Ok(LiveValues { side: side_of(revision)?, note })
 }
 
-pub(super) const NEEDS_FILES: &str =
-    "these values alone render other manifests: the run had --templates or --exceptions, or a folder of another cpgen";
+pub(super) const NEEDS_FILES: &str = "these values alone do not render what was applied, because that run used --templates, --exceptions, \
+     or a folder from another version of cpgen";
 
 pub(super) fn numbered(revisions: &[Revision], number: u64) -> Result<&Revision> {
     let known = match (revisions.first(), revisions.last()) {
-        (Some(first), Some(last)) => format!("the history has {} to {}", first.number, last.number),
+        (Some(first), Some(last)) => format!("the history has revisions {} to {}", first.number, last.number),
         _ => "the history is empty".to_owned(),
     };
     let found = revisions.iter().find(|revision| revision.number == number);
@@ -118,6 +118,8 @@ pub(super) fn numbered(revisions: &[Revision], number: u64) -> Result<&Revision>
 pub(super) fn side_of(revision: &Revision) -> Result<Side> {
     values_of_revision(revision).and_then(|saved| saved.open()).ok_or_else(|| {
         let number = revision.number;
-        Error::Stopped(format!("revision {number} has no values that this cpgen can read; apply its files again"))
+        Error::Stopped(format!(
+            "revision {number} has no values that this cpgen can read; apply the values files of that revision instead"
+        ))
     })
 }

@@ -128,8 +128,8 @@ pub fn owners_beside(inventory: &Inventory, waiting: Option<owner::Tool>) -> Vec
     let workloads = inventory.own().filter(|object| ["StatefulSet", "Deployment"].contains(&text(object, "/kind")));
     let objection = |owner| {
         let text = format!(
-            "{owner} owns this platform, and its next sync or upgrade undoes this run, also in the middle of a stage; make the \
-             change there, or suspend it until it has the same values"
+            "{owner} owns this platform, and its next sync or upgrade undoes this run, even in the middle of a stage; make the \
+             change through that tool, or suspend the tool until it has the same values"
         );
         Objection::new(OTHER_OWNER, text)
     };
@@ -161,8 +161,8 @@ pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objectio
     let differences = if leg.expects_from { inventory.differences(leg.previous()) } else { Vec::new() };
     if !differences.is_empty() {
         let text = format!(
-            "the cluster is not as {} has it, so this stage also changes {}; other values, an edit or another version of cpgen \
-             can be the cause",
+            "the cluster differs from {}, so this stage would also change {}; somebody may have applied other values, \
+             edited these objects, or used another version of cpgen",
             leg.from,
             shortened(&differences)
         );
@@ -172,7 +172,10 @@ pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objectio
     let foreign: Vec<_> =
         inventory.objects.keys().filter(|name| inventory.is_foreign(name) && !is_given(name)).collect();
     if !foreign.is_empty() {
-        let text = format!("these exist, and do not belong to this platform: {}", shortened(&foreign));
+        let text = format!(
+            "the run would overwrite these objects, which do not belong to this platform: {}",
+            shortened(&foreign)
+        );
         objections.push(Objection::new(FOREIGN_OBJECT, text));
     }
     for action in &leg.edge.actions {
@@ -182,9 +185,9 @@ pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objectio
         Objection::new(risk.rule, format!("{}: {}\n  instead: {}", of_id(&risk.object), risk.sentence, risk.instead))
     }));
     match refused(&situation.transition).find(|name| !replacements.contains(name)) {
-        Some(name) => {
-            Err(Error::Stopped(format!("the API server would refuse {name}; `cpgen diff` with the cluster says why")))
-        }
+        Some(name) => Err(Error::Stopped(format!(
+            "the API server would refuse {name}; to see why, pipe the live objects into `cpgen diff`"
+        ))),
         None => Ok(objections),
     }
 }
@@ -251,7 +254,8 @@ fn of_action(action: &Action, situation: &Situation) -> Result<Vec<Objection>> {
         Action::TakeOver { objects, revisions } => {
             let has_changed = |name: &&ObjectRef| revisions.get(*name) != inventory.get(name).map(revision).as_ref();
             let sets = objects.iter().filter(|name| name.is_stateful_set() && replacements.adopted.contains(name));
-            let text = |name| format!("{name} has changed since the plan has read it; import and plan again");
+            let text =
+                |name| format!("{name} has changed since the plan has read it; run the import and the plan again");
             Ok(sets.filter(has_changed).map(|name| Objection::new(UNEXPECTED_STATE, text(name))).collect())
         }
         Action::RestorePvcs { objects, snapshots } => {

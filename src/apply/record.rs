@@ -152,13 +152,13 @@ impl Progress {
     pub fn describe(&self) -> String {
         let Progress { folder, command, .. } = self;
         let ways = match self.state {
-            _ if self.resume().is_empty() => "the command that began it finishes it".to_owned(),
+            _ if self.resume().is_empty() => "to finish it, run the command that began it again".to_owned(),
             State::RollingBack(_) => format!("`{}` finishes its rollback", self.resume()),
             _ => match self.undo().filter(|_| self.can_roll_back) {
                 Some(undo) => format!("`{command}` finishes it, and `{undo}` undoes that stage"),
                 None => format!("`{command}` finishes it"),
             },
         };
-        format!("another plan has got as far as {folder}; {ways}")
+        format!("another plan is unfinished at {folder}; {ways}")
     }
 }

@@ -21,7 +21,7 @@ pub fn check(kubectl: &dyn Kubectl, namespace: &str, objects: &[Object], console
         match kubectl.outlines(namespace, kind, &names) {
             Ok(found) if kind == "Namespace" && found.is_empty() => {
                 return Err(Error::Stopped(format!(
-                    "there is no namespace {namespace}: `kubectl create namespace {namespace}`"
+                    "there is no namespace {namespace}; create it with `kubectl create namespace {namespace}`"
                 )));
             }
             Ok(found) => console.object(wanted.iter().flat_map(|wanted| missing(wanted, &found))),
@@ -31,7 +31,7 @@ pub fn check(kubectl: &dyn Kubectl, namespace: &str, objects: &[Object], console
             Err(_) if is_class => console.say(format!("note: you may not list {kind}es, so they are not checked")),
             Err(_) => console.object([Objection::new(
                 UNCHECKED_REQUIREMENT,
-                format!("you may not read the {kind}s that pods need"),
+                format!("you may not read the {kind}s that pods need, so cpgen cannot check that they exist"),
             )]),
         }
     }
@@ -43,9 +43,11 @@ fn missing(wanted: &Requirement, found: &[Outline]) -> Vec<Objection> {
     let Some(outline) =
         found.iter().find(|outline| if name == DEFAULT { outline.is_default } else { outline.name == *name })
     else {
-        let text = format!("there is no {kind} {name}, for {used_by}; see `cpgen show requirements`");
+        let text = format!("there is no {kind} {name}, which is needed by {used_by}; see `cpgen show requirements`");
         return vec![Objection::new(MISSING_REQUIREMENT, text)];
     };
-    let lacks = |key| Objection::new(MISSING_REQUIREMENT, format!("{kind} {name} has no key {key}, for {used_by}"));
+    let lacks = |key| {
+        Objection::new(MISSING_REQUIREMENT, format!("{kind} {name} has no key {key}, which is needed by {used_by}"))
+    };
     keys.keys().filter(|key| !outline.keys.contains(*key)).map(lacks).collect()
 }

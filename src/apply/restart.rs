@@ -46,7 +46,7 @@ impl Session<'_> {
         roll::sort(&mut pods, &health);
         self.console.say(health.summary());
         if health.verdict != Verdict::Healthy {
-            let text = "a restart can make this worse; if you accept, brokers and controllers still wait for the ISRs and the quorum";
+            let text = "the platform is not healthy, and a restart can make that worse; if you accept, brokers and controllers still wait for the ISRs and the quorum";
             self.console.object([Objection::new(UNHEALTHY, text)]);
         }
         self.console.object(preflight::owners(&Inventory::new(&observation, &self.terms, &[])));
@@ -58,7 +58,10 @@ impl Session<'_> {
         };
         let single: Vec<&str> = pods.iter().filter(is_alone).map(|pod| pod::name(pod)).collect();
         if !single.is_empty() {
-            self.console.say(format!("  no other pod serves while these are away: {}", listed(&single)));
+            self.console.say(format!(
+                "  clients will see an outage, because these pods have no second replica: {}",
+                listed(&single)
+            ));
         }
         self.console.settle()?;
         if !self.options.is_dry_run {
@@ -119,7 +122,7 @@ impl Session<'_> {
             Error::Stopped(text) if !why.is_empty() => {
                 let cause = text.split(';').next().unwrap_or_default();
                 let status = format!("cpgen status {} -n {}", self.platform, self.namespace);
-                Error::Stopped(format!("{cause}, so no further pod stops: {why}. `{status}` says more"))
+                Error::Stopped(format!("{cause}, so no further pod stops: {why}. Run `{status}` for details"))
             }
             other => other,
         })

@@ -95,6 +95,9 @@ fn revived_users(running: &Provisioned, target: &Provisioned) -> Option<Objectio
     };
     let users = target.entries("users").filter(|(_, user)| is_present(user)).filter(is_revived);
     let names: Vec<&str> = users.map(|(name, _)| plain(name)).collect();
-    let text = format!("these users get a login or ACLs back that newer values have taken away: {}", listed(&names));
+    let text = format!(
+        "the rollback restores logins or ACLs that newer values have revoked, for these users: {}",
+        listed(&names)
+    );
     (!names.is_empty()).then(|| Objection::new(REVIVED_USER, text))
 }

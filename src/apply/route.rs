@@ -134,7 +134,9 @@ pub fn forward<'p>(
         Some((position, State::Complete)) => (position + 1, false),
         Some((position, State::RollingBack(_))) => {
             let folder = name(position);
-            return Err(Error::Stopped(format!("{folder} is half rolled back; first finish that, with --rollback")));
+            return Err(Error::Stopped(format!(
+                "{folder} is half rolled back; finish that rollback first, by running the same command with --rollback"
+            )));
         }
     };
     let first = only.unwrap_or(next);
@@ -178,8 +180,7 @@ pub fn back<'p>(
 ) -> Result<Route<'p>> {
     let plan = &loaded.plan;
     let Some((latest, mut state)) = position else {
-        let reason =
-            "there is nothing to roll back: the cluster is at the start of this plan, or at none of its stages";
+        let reason = "there is nothing to roll back: no stage of this plan is applied in the cluster";
         return Err(Error::Stopped(reason.to_owned()));
     };
     if only.is_some_and(|only| only != latest) {

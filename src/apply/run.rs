@@ -29,7 +29,8 @@ use crate::observe::history::Outcome;
 use crate::plan::format::Stage;
 use crate::plan::{self, Request, of_id};
 
-const UNEVEN: &str = "note: finished moves stay, so the brokers may be uneven; `cpgen plan rebalance` evens them out";
+const UNEVEN: &str =
+    "note: finished moves stay, so the brokers may be unbalanced; run `cpgen plan rebalance` to balance them";
 
 impl Session<'_> {
     pub(super) fn travel(&mut self, route: &Route) -> Result<()> {
@@ -211,7 +212,8 @@ impl Session<'_> {
         let mut plans =
             applied.iter().chain(&recorded).chain(&self.wanted).map(|side| plan::change(side, side, &request));
         let Some(written) = plans.find_map(|written| written.ok()) else {
-            self.console.say("note: this needs the values; the next `cpgen apply -f` does it");
+            self.console
+                .say("note: cpgen needs the values to cancel these moves, so the next `cpgen apply -f` cancels them");
             return Ok(());
         };
         let first = written.plan.stages.first().and_then(|stage| written.folders.get(&stage.edge.folder));

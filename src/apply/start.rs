@@ -64,7 +64,7 @@ pub fn candidates(
 /// Returns the values that the applied manifests carry. What these leave out is taken from `new`.
 pub fn carried_side(observation: &Observation, new: &Side) -> Result<Side, String> {
     let config_map = super::inventory::carried(&observation.objects)
-        .ok_or("an older cpgen has rendered the manifests, which then carried no values")?;
+        .ok_or("the manifests come from an older cpgen, which did not store the values in them")?;
     side_of(config_map, new)
 }
 
@@ -78,8 +78,8 @@ pub fn unrenderable(findings: Findings) -> String {
     let errors = findings.into_iter().filter(|finding| finding.severity == Severity::Error);
     let reason = errors.map(|finding| finding.sentence).next().unwrap_or_default();
     format!(
-        "the values in its manifests do not go with the new topics, users, connectors or schemas ({reason}); apply those \
-         after the rest of the change"
+        "the values in the applied manifests conflict with the new topics, users, connectors or schemas ({reason}); apply \
+         the rest of the change first, and these sections afterwards"
     )
 }
 
@@ -98,7 +98,7 @@ fn of_manifests(observation: &Observation, terms: &Terms, new: &Side, request: &
         is_node && outcome.status != Status::Removed && (replicas[0] != replicas[1] || !outcome.refusals.is_empty())
     });
     if has_other_nodes || needs_stages(&transition.diff) {
-        return Err("its nodes differ from the values in its manifests".to_owned());
+        return Err("the running nodes differ from the values in the applied manifests".to_owned());
     }
     let sets: Vec<ObjectRef> = values_of(&objects).filter(|set| is_node_set(set)).map(ObjectRef::of).collect();
     let has_drifted = differences(&transition).iter().any(|name| sets.contains(name));

@@ -80,7 +80,7 @@ impl Session<'_> {
                     } else if is_late {
                         let seconds = timeout.as_secs();
                         break Err(Error::Stopped(format!(
-                            "no progress for {seconds} s; Kubernetes goes on, and the same command waits again"
+                            "no progress for {seconds} s; Kubernetes continues the change; run the same command to wait again"
                         )));
                     }
                     again
@@ -135,7 +135,7 @@ impl Session<'_> {
             let all: Vec<(ObjectRef, &Value, Rollout)> =
                 found.iter().map(|object| (ObjectRef::of(object), object, rollout::of(object, needs_all))).collect();
             if let Some(gone) = open.iter().find(|name| !all.iter().any(|(found, ..)| found == *name)) {
-                return Err(Error::Stopped(format!("{gone} has been deleted; the same command applies it again")));
+                return Err(Error::Stopped(format!("{gone} has been deleted; run the same command to apply it again")));
             }
             for (name, job, rollout) in all.iter().filter(|(_, object, _)| is_of_plan(object)) {
                 let log = logs.entry(name.clone()).or_default();
@@ -169,7 +169,7 @@ impl Session<'_> {
                 session.console.show(&short(name), rollout, why.map_or("", |(_, why)| why));
                 if rollout.has_failed {
                     return Err(Error::Stopped(format!(
-                        "{name} has failed; correct the cause, and the same command runs it again"
+                        "{name} has failed; correct the cause, and then run the same command to try again"
                     )));
                 }
                 open.retain(|other| other != name || !rollout.is_complete);
@@ -260,7 +260,7 @@ impl Session<'_> {
                 let awaits_pod = has(&claim, "FileSystemResizePending");
                 let is_complete = awaits_pod || size.is_empty() || Quantity::parse(size) >= Quantity::parse(wanted);
                 let more = if awaits_pod {
-                    "; the kubelet grows the file system, with some drivers when the pod restarts"
+                    "; the kubelet still has to grow the file system, which some drivers do only when the pod restarts"
                 } else {
                     ""
                 };

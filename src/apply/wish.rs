@@ -223,7 +223,7 @@ impl Session<'_> {
         } else if let [start] = &starts[..] {
             if !start.is_recorded {
                 self.console
-                    .say("note: planning from the values in the applied manifests, because no record has what runs");
+                    .say("note: planning from the values in the applied manifests, because `cpgen apply` has no record of the running values");
             }
             if is_same_platform(&start.objects, objects) {
                 return self.at_once(objects, Some(&saved), Some(start), observation);
@@ -269,7 +269,8 @@ impl Session<'_> {
             }
         } else if recorded.state != State::Ended && is_same_platform(plan.objects(&plan.plan.start), objects) {
             let route = route::back(&plan, &progress, position, None).ok()?;
-            let introduction = "the unfinished plan has started from these values, so it is rolled back".to_owned();
+            let introduction =
+                "the unfinished plan has started from these values, so this run rolls that plan back".to_owned();
             Ok(matches!(route.ending, Ending::Complete).then_some(Route { introduction, ..route })?)
         } else {
             return None;

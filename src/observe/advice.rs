@@ -55,7 +55,7 @@ const ADVICE: &[Advice] = &[
     advice(
         "missing-storage-class",
         &["storageclass", "not found"],
-        "Create the StorageClass. A PVC cannot change to another one.",
+        "Create the StorageClass. An existing PVC cannot move to another class.",
         "kubectl get storageclass",
     ),
     advice(
@@ -75,7 +75,7 @@ const ADVICE: &[Advice] = &[
     advice(
         "unschedulable",
         &["topology spread"],
-        "Add nodes in the zone that lacks one, or relax `placement.zones`.",
+        "Add nodes in the zone that has too few, or relax `placement.zones`.",
         "",
     ),
     advice("unschedulable", &["node affinity/selector"], "Correct `placement`, or label the nodes.", ""),
@@ -89,7 +89,7 @@ const ADVICE: &[Advice] = &[
     advice(
         "cluster-id",
         &["invalid cluster.id"],
-        "The disk belongs to another cluster. Write the id that was read to `kraft.clusterId`.",
+        "The disk belongs to another cluster. Set `kraft.clusterId` to the id that the log shows after `but read`.",
         "",
     ),
     advice(

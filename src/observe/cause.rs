@@ -75,7 +75,7 @@ pub fn of_pod(pod: &Value, evidence: &Evidence) -> Cause {
 fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
     if pod::is_stopping(pod) {
         let hold = evidence.holds.get(pod::name(pod)).map(|hold| format!("it waits for other nodes: {hold}"));
-        return (Trouble::Stops, hold.unwrap_or("it stops as soon as the others can do without it".to_owned()));
+        return (Trouble::Stops, hold.unwrap_or("it waits until the other nodes can do without it".to_owned()));
     }
     let is_unscheduled = |condition: &&Value| condition["type"] == "PodScheduled" && condition["status"] == "False";
     if let Some(condition) = items(&pod["status"], "conditions").find(is_unscheduled) {

@@ -60,7 +60,7 @@ pub fn of(object: &Value, needs_all: bool) -> Rollout {
     if count("replicas") > total {
         text.push_str(&format!(", {} to stop", count("replicas") - total));
     } else if !is_updated && updated + left >= total {
-        text.push_str("; the update strategy leaves the others to you");
+        text.push_str("; the update strategy does not replace the other pods, so delete them yourself");
     }
     let is_complete = is_updated && available == total && count("replicas") == total;
     Rollout {

@@ -305,7 +305,7 @@ fn seeded(seeds: std::ops::Range<u64>) {
         let mut advised = world.clone();
         let line = format!("-f {name}.yaml --accept other-owner");
         let mut outcome = lab.run(&mut world, &line, End::Never);
-        if outcome.said.contains("first finish that, with --rollback") {
+        if outcome.said.contains("finish that rollback first") {
             lab.ends(&mut world, &format!("{line} --rollback"), 0, &["complete"]);
             outcome = lab.run(&mut world, &line, End::Never);
         }

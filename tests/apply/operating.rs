@@ -49,7 +49,7 @@ fn a_b_b_and_a_rollback_end_in_a() {
     lab.ends(&mut world, "-f b.yaml", 0, &["complete"]);
     assert_eq!(history(&lab, &world), "1 complete, 2 complete");
     assert_eq!(lab.ends(&mut world, "rollback --dry-run", 0, &["revision 1", "nothing has been changed"]).writes, 0);
-    lab.ends(&mut world, "rollback 7", 2, &["the history has 1 to 2"]);
+    lab.ends(&mut world, "rollback 7", 2, &["the history has revisions 1 to 2"]);
     lab.ends(&mut world, "rollback", 0, &["restart orders-kafka"]);
     lab.assert_complete(&world, "a", "after the rollback");
     let table = read(&lab, &world, "history").stdout;

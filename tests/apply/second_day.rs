@@ -65,7 +65,7 @@ fn stages_are_planned_from_manifests_or_not_at_all() {
 
     let mut scaled = older.clone();
     scaled.objects.get_mut(&"statefulset.apps/orders-kafka".parse().unwrap()).unwrap()["spec"]["replicas"] = 5.into();
-    lab.ends(&mut scaled, "-f four.yaml", 1, &["its nodes differ from the values in its manifests", "risk[unstaged]"]);
+    lab.ends(&mut scaled, "-f four.yaml", 1, &["the running nodes differ from the values", "risk[unstaged]"]);
 
     without_carried_values(&mut older);
     lab.folder.write("newer.yaml", lab.folder.read("four.yaml").replace("8.3.0", "8.3.2"));
@@ -73,7 +73,7 @@ fn stages_are_planned_from_manifests_or_not_at_all() {
         &mut older,
         "-f newer.yaml",
         1,
-        &["an older cpgen has rendered the manifests", "risk[unstaged]", "cpgen plan change"],
+        &["the manifests come from an older cpgen", "risk[unstaged]", "cpgen plan change"],
     );
     lab.cpgen("plan change three.yaml newer.yaml");
     lab.ends(&mut older.clone(), "plan", 0, &["complete"]);

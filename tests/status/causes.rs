@@ -139,7 +139,7 @@ fn an_unschedulable_pod_has_the_reason_of_the_scheduler_or_of_its_pvc() {
 fn a_lost_quorum_comes_first_and_pods_that_wait_come_last() {
     let mut site = kafka();
     site.controller("orders-kraft-0", "ActiveControllerCount", 0);
-    assert_eq!(site.first_problem(), "quorum-lost: 3 of 3 controllers run, but have elected none");
+    assert_eq!(site.first_problem(), "quorum-lost: 3 of 3 controllers run, but they have not elected a leader");
     site.crash("orders-kraft-1", FULL_DISK);
     pend(&mut site, "orders-kraft-2", "0/3 nodes are available: 1 node(s) had untolerated taint.");
     site.fail("orders-kafka-0", json!({ "running": {} }), json!({}));
@@ -157,7 +157,10 @@ fn controllers_that_were_scaled_away_count_as_missing() {
     });
     site.object("orders-kraft")["spec"]["replicas"] = json!(1);
     site.controller("orders-kraft-0", "ActiveControllerCount", 0);
-    assert_eq!(site.first_problem(), "quorum-lost: 1 of 3 controllers run, and 2 must; the others have no pod");
+    assert_eq!(
+        site.first_problem(),
+        "quorum-lost: 1 of 3 controllers run, but the quorum needs 2; the others have no pod"
+    );
 }
 
 #[test]

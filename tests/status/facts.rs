@@ -94,7 +94,7 @@ fn with_zookeeper_both_leaders_and_the_throttles_are_read() {
     site.answers("orders-zookeeper-0").znodes = b"ZNOD\xff\xff\xff\x9aDONE".to_vec();
     assert!(site.screen(3).contains("without a login"));
     site.answers("orders-zookeeper-0").srvr = "This ZooKeeper instance is not currently serving requests\n".to_owned();
-    assert_eq!(site.first_problem(), "quorum-lost: 3 of 3 servers run, but have elected none");
+    assert_eq!(site.first_problem(), "quorum-lost: 3 of 3 servers run, but they have not elected a leader");
 }
 
 /// Returns a private key and a certificate that ends in so many days.
@@ -156,7 +156,10 @@ fn a_mirror_is_judged_by_its_rpo() {
     measure(4, 1);
     assert!(site.screen(0).contains("main: lag 4 s; RPO 60 s"));
     measure(90, 1);
-    assert_eq!(site.first_problem(), "mirror-behind: records of topic payments have had no copy for 90 s");
+    assert_eq!(
+        site.first_problem(),
+        "mirror-behind: records of topic payments have been waiting to be copied for 90 s"
+    );
     measure(0, 0);
     site.write(pod, "log", "Measuring fails: the password is wrong.\n");
     assert_eq!(site.first_problem(), "mirror-unreachable: the password is wrong.");

@@ -18,7 +18,7 @@ pub fn lines(health: &Health) -> Vec<(&'static str, String)> {
     lines.extend(health.quorum.iter().map(|controllers| ("controllers", told(controllers, quorum))));
     match &health.kafka {
         Some(kafka) => lines.extend([("partitions", partitions(kafka)), ("moves", moves(kafka))]),
-        None => lines.push(("kafka", "no part of this platform, and not checked".to_owned())),
+        None => lines.push(("kafka", "not checked, because it is no part of this platform".to_owned())),
     }
     if let Some(disk) = health.disks.iter().rev().max_by_key(|disk| disk.percent()) {
         let place = format!("{} of {}", disk.volumes.join("+"), disk.pod);

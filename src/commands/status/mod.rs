@@ -49,7 +49,7 @@ pub fn run(args: &Status, output: &mut Output) -> Result<(), Failure> {
     output.text = text.into_bytes();
     output.verdict = match verdict {
         Verdict::Healthy if args.wait && !platforms.iter().all(|platform| platform.is_settled) => {
-            output.messages.push_str("error: the time is up, and a rolling update or a Job has not ended\n");
+            output.messages.push_str("error: the time is up, but a rolling update or a Job is still running\n");
             1
         }
         Verdict::Healthy => 0,

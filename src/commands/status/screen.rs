@@ -134,7 +134,7 @@ impl Screen {
             self.command(&problem.next);
         }
         if problems.len() > most {
-            self.paragraph("\n", "", &format!("`-o json` has {} more", problems.len() - most));
+            self.paragraph("\n", "", &format!("{} more are not shown; `-o json` lists all", problems.len() - most));
         }
     }
 
@@ -153,7 +153,7 @@ impl Screen {
         }
         gaps.iter().take(MOST_PROBLEMS).for_each(|gap| self.paragraph("unknown: ", YELLOW, &gap.headline()));
         if gaps.iter().any(Gap::is_refusal) {
-            self.paragraph("    fix: ", "", "Ask for the Role in cpgen's docs/reference/status.md.");
+            self.paragraph("    fix: ", "", "Ask for the Role in cpgen's docs/reference/permissions.md.");
         }
     }
 }

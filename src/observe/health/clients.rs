@@ -78,7 +78,7 @@ fn log_of<'o>(observation: &'o Observation, pod: &Value) -> &'o str {
 /// Returns the innermost cause of the latest error that mentions one of these texts, or where to look for it.
 fn logged_cause(observation: &Observation, pod: &Value, texts: &[&str]) -> String {
     let error = log::latest_error(log_of(observation, pod), texts);
-    error.map_or(format!("the readable end of the log of {} does not name it", pod::name(pod)), |(_, cause)| cause)
+    error.map_or(format!("the last lines in the log of {} do not name the cause", pod::name(pod)), |(_, cause)| cause)
 }
 
 /// Returns the readings of a component's pods, and why none of them is known, if so.
@@ -197,7 +197,8 @@ pub fn mirrors(observation: &Observation, findings: &mut Findings) -> Vec<Mirror
         };
         if let Some((age, rpo)) = oldest.zip(rpo_seconds).filter(|(age, rpo)| age.value as u64 > *rpo) {
             let problem = Problem::new("mirror-behind", &subject, format!("misses its RPO of {rpo} s"));
-            let cause = format!("records of topic {} have had no copy for {} s", age.label("topic"), age.value);
+            let cause =
+                format!("records of topic {} have been waiting to be copied for {} s", age.label("topic"), age.value);
             findings.problem(problem.cause(&cause).runbook("MirrorCopyBehind"));
         }
         Mirror { name: name.to_owned(), lag_seconds, rpo_seconds }

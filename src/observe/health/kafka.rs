@@ -126,7 +126,11 @@ pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Fin
             findings.problem(problem.runbook("KafkaBrokerFenced"));
         }
         (_, Some(fenced)) if fenced > down.len() as u64 => {
-            let warning = Problem::new("broker-fenced", &counted(fenced, "broker"), "registered, but not heard from");
+            let warning = Problem::new(
+                "broker-fenced",
+                &counted(fenced, "broker"),
+                "registered, but the controller gets no heartbeats",
+            );
             findings.warning(warning.runbook("KafkaBrokerFenced"));
         }
         _ => {}
@@ -144,7 +148,7 @@ fn broker(observation: &Observation, pod: &Value, findings: &mut Findings) -> Br
     let (name, reading) = (pod::name(pod), observation.reading(pod));
     let count = |series| reading?.count(series);
     if let Some(state) = count(STATE).filter(|state| *state != 3 && pod::is_ready(pod)) {
-        let problem = Problem::new("broker-state", name, "Ready, but does not serve");
+        let problem = Problem::new("broker-state", name, "Ready, but does not serve clients");
         let logs = super::workloads::logs(observation, pod, pod::component(pod), false);
         findings.problem(problem.cause(&format!("its state is {state}, not 3 (running)")).next(logs));
     }

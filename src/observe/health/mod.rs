@@ -254,7 +254,8 @@ fn progress(observation: &Observation, findings: &mut Findings) -> (Fact<Option<
     });
     if let (Fact::Known(Some(stage)), Fact::Known(None)) = (&stage, &lock) {
         let resume = observation.record.known().and_then(Option::as_ref).and_then(record::resume);
-        let warning = Problem::new("unfinished-plan", stage, "this stage is unfinished, and no run has the lock");
+        let warning =
+            Problem::new("unfinished-plan", stage, "this stage is unfinished, and no `cpgen apply` is working on it");
         let fix = "Run the `cpgen apply` that began the plan again, with the same values or folder.";
         findings.warning(warning.fix(fix).next(resume.unwrap_or_default()));
     }

@@ -96,7 +96,7 @@ pub(super) fn has_pods(observation: &Observation, is_wanted: fn(&Value) -> bool)
 pub(super) fn silence(observation: &Observation, pod: &Value) -> String {
     match observation.readings.get(pod::name(pod)) {
         Some(Fact::Unknown(reason)) => reason.clone(),
-        Some(Fact::Known(_)) => "its metrics lack the series of cpgen's rules".to_owned(),
+        Some(Fact::Known(_)) => "its exporter does not serve the metrics that cpgen's rules define".to_owned(),
         None => "its exporter is off".to_owned(),
     }
 }
@@ -137,13 +137,13 @@ fn elect(
     if leader.is_none() {
         let problem = Problem::new("quorum-lost", electorate.subject, "no leader, so topics and leaders cannot change");
         let problem = match (running >= needed, absent.is_empty()) {
-            (true, _) => problem.cause(&format!("{are_running}, but have elected none")),
+            (true, _) => problem.cause(&format!("{are_running}, but they have not elected a leader")),
             (false, true) => problem
-                .cause(&format!("{are_running}, and {needed} must; the others have no pod"))
+                .cause(&format!("{are_running}, but the quorum needs {needed}; the others have no pod"))
                 .fix("Apply the values again."),
             (false, false) => problem
-                .cause(&format!("{are_running}, and {needed} must; down: {}", listed(&absent)))
-                .fix("Bring them back. Keep their PVCs."),
+                .cause(&format!("{are_running}, but the quorum needs {needed}; down: {}", listed(&absent)))
+                .fix("Bring these pods back. Do not delete their PVCs, which hold the metadata."),
         };
         findings.problem(problem.runbook("KafkaNoController"));
     } else if pods.len().max(replicas as usize) < members {

@@ -134,7 +134,7 @@ pub fn certificates(observation: &Observation, findings: &mut Findings) -> Vec<C
         certificates.iter().filter(|certificate| certificate.days_left < RENEWAL_DAYS)
     {
         let finding = |kind, text: String| {
-            let fix = "Renew it: with `cpgen secrets --renew`, or where it was issued.";
+            let fix = "Renew the certificate with `cpgen secrets --renew`, or with the tool that issued it.";
             Problem::new(kind, name, text).fix(fix).runbook("KafkaServedCertificateExpires")
         };
         if *days_left < 0 {
