@@ -3,7 +3,6 @@
 //! Commands in `bash` blocks need a cluster: `documented` in `proof/real/cases/` runs them.
 
 use std::fs;
-use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -17,15 +16,10 @@ use crate::support::pages::{Page, pages};
 fn workplace(page: &Page) -> (PathBuf, String, String) {
     let name = page.path.display().to_string().replace('/', "-");
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("pages").join(name);
-    let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).expect("a folder");
+    page.prepare(&folder);
     // There is no Helm release. This stand-in for helm prints the manifest of one.
     let manifest = project("tests/import/chart/default.yaml");
     let tools = format!("helm() {{ [ \"$*\" = 'get manifest rel -n kafka' ] && cat '{}'; }}\n", manifest.display());
-    if page.path == Path::new("README.md") {
-        // Its first command runs in a clone of the project.
-        symlink(project("values"), folder.join("values")).expect("a link");
-    }
     let binary = Path::new(env!("CARGO_BIN_EXE_cpgen")).parent().expect("a folder of binaries");
     (folder, format!("{}:{}", binary.display(), env!("PATH")), tools)
 }
@@ -107,6 +101,10 @@ fn anchor(heading: &str) -> String {
     kept.flat_map(char::to_lowercase).map(|c| if c == ' ' { '-' } else { c }).collect()
 }
 
+fn has_heading(page: &str, wanted: &str) -> bool {
+    page.lines().any(|line| line.starts_with('#') && anchor(line.trim_start_matches('#')) == wanted)
+}
+
 #[test]
 fn links_lead_somewhere() {
     let (mut wrong, mut count) = (Vec::new(), 0);
@@ -116,15 +114,13 @@ fn links_lead_somewhere() {
         for link in links.filter(|link| !link.starts_with("https://")) {
             let (file, heading) = link.split_once('#').unwrap_or((link, ""));
             let path = if file.is_empty() { project("").join(&page.path) } else { folder.join(file) };
-            let has_heading = || {
-                let text = fs::read_to_string(&path).unwrap_or_default();
-                text.lines().any(|line| line.starts_with('#') && anchor(line.trim_start_matches('#')) == heading)
-            };
             // The site has only the files in docs/.
             let root = if page.path.starts_with("docs") { "docs" } else { "" };
             let root = fs::canonicalize(project(root)).expect("a folder");
             let is_there = fs::canonicalize(&path).is_ok_and(|path| path.starts_with(root));
-            if !is_there || !(heading.is_empty() || has_heading()) {
+            if !is_there
+                || !(heading.is_empty() || has_heading(&fs::read_to_string(&path).unwrap_or_default(), heading))
+            {
                 wrong.push(format!("{}: {link}", page.path.display()));
             }
             count += 1;
@@ -145,6 +141,28 @@ fn the_summary_lists_every_page() {
     assert_eq!(missing, Vec::<PathBuf>::new(), "add them to docs/SUMMARY.md");
 }
 
+/// The URLs of an earlier site lead to a page, and to a heading on it.
+#[test]
+fn redirects_lead_somewhere() {
+    let book = fs::read_to_string(project("docs/book.toml")).expect("the settings of the site");
+    let (_, redirects) = book.split_once("[output.html.redirect]").expect("the site has redirects");
+    let targets: Vec<&str> = redirects.lines().filter_map(|line| line.split('"').nth(3)).collect();
+    assert!(targets.len() > 10, "{targets:?}");
+    for target in targets {
+        let (file, heading) = target.split_once('#').unwrap_or((target, ""));
+        let text = fs::read_to_string(project("docs").join(file).with_extension("md")).expect(target);
+        assert!(heading.is_empty() || has_heading(&text, heading), "{target}");
+    }
+}
+
+/// Released binaries print these paths, and nothing redirects a path in the repository.
+#[test]
+fn pages_that_releases_name_stay() {
+    for name in ["connect", "from-bitnami", "from-cfk", "from-strimzi", "recovery", "scaling", "security"] {
+        assert!(project(&format!("docs/{name}.md")).exists(), "docs/{name}.md");
+    }
+}
+
 #[test]
 fn the_readme_is_short() {
     let lines = fs::read_to_string(project("README.md")).expect("the README").lines().count();
@@ -156,8 +174,8 @@ fn the_readme_is_short() {
 fn named_keys_exist() {
     let schema: serde_json::Value = serde_json::from_str(&cpgen::commands::json_schema()).expect("a schema");
     let sections: Vec<&String> = schema["properties"].as_object().expect("properties").keys().collect();
-    // The reference comes from the code, and also names properties such as `connect.protocol`.
-    let pages: Vec<Page> = pages().into_iter().filter(|page| !page.path.starts_with("docs/reference")).collect();
+    // Generated pages also name properties such as `connect.protocol`.
+    let pages: Vec<Page> = pages().into_iter().filter(|page| !page.is_generated()).collect();
     let is_key = |word: &&str| {
         let rest = sections.iter().find_map(|section| word.strip_prefix(section.as_str()));
         let in_word = |c: char| c.is_ascii_alphanumeric() || c == '.';

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=values.schema.json
 # A stream of tweets, filtered by hashtag, on a laptop's cluster. A sidecar of Connect writes sample tweets to a file,
-# Connect's own file connector sends them to the topic `tweets`, and headless KSQL copies those about Kafka to the topic
-# `tweets-about-kafka`. docs/connect.md has the commands.
+# and headless KSQL copies the tweets about Kafka from the topic `tweets` to the topic `tweets-about-kafka`. This file
+# lacks the connector that sends the file to `tweets`: docs/tweets.md has it, and the commands.
 name: tweets
 namespace: tweets
 

@@ -1,6 +1,7 @@
 //! The pages of the documentation, and the code blocks on them.
 
 use std::fs;
+use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 
 use super::binary::project;
@@ -40,6 +41,20 @@ pub fn pages() -> Vec<Page> {
 }
 
 impl Page {
+    /// Makes `folder` an empty place for the commands of the page. Those that run in a clone of the project find its values.
+    pub fn prepare(&self, folder: &Path) {
+        let _ = fs::remove_dir_all(folder);
+        fs::create_dir_all(folder).expect("a folder");
+        if self.text.contains("-f values/") {
+            symlink(project("values"), folder.join("values")).expect("a link");
+        }
+    }
+
+    /// True if a test writes the page from the code.
+    pub fn is_generated(&self) -> bool {
+        self.text.starts_with("<!-- Written by")
+    }
+
     pub fn blocks(&self) -> Vec<Block<'_>> {
         let mut blocks = Vec::new();
         let (mut lines, mut before) = (self.text.lines(), "");

@@ -1,6 +1,5 @@
 //! The commands of the documentation that need a cluster, run as they stand on each page.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
@@ -58,8 +57,7 @@ fn run(stand: &mut Stand, page: &Page) -> Result<String> {
 fn commands(cluster: &Cluster, page: &Page) -> Result<String> {
     let folder =
         PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("documented").join(page.path.file_name().context("a name")?);
-    let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder)?;
+    page.prepare(&folder);
     let has_images = Scope::from_environment()? == Scope::Existing;
     let (mut count, mut left_out) = (0, 0);
     let blocks = page.blocks();

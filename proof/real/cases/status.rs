@@ -23,7 +23,7 @@ const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case
 /// These cases run on real nodes. The second leaves the platform broken.
 pub const CASES: &[Case] = &[case("status::benchmark", benchmark), case("status::causes", causes)];
 
-/// The namespace of the Role in docs/reference/status.md.
+/// The namespace of the Role in docs/reference/permissions.md.
 const NAMESPACE: &str = "streaming";
 
 fn kubectl(cluster: &Cluster, command: &str) -> Result<String> {
@@ -68,7 +68,7 @@ struct Reader<'c> {
 
 impl Reader<'_> {
     fn new(cluster: &Cluster) -> Result<Reader<'_>> {
-        let page = fs::read_to_string(project("docs/reference/status.md"))?;
+        let page = fs::read_to_string(project("docs/reference/permissions.md"))?;
         let role = page.split("```yaml\n").nth(1).and_then(|block| block.split("```").next());
         cluster.apply(role.context("the page has no Role")?, &[])?;
         kubectl(cluster, "create serviceaccount reader")?;
