@@ -10,22 +10,17 @@ use crate::apply::runner;
 use crate::check::{Checked, check};
 use crate::cli::{Format, Input, Render};
 use crate::emit;
-use crate::manifest::{Manifests, prepare_script};
+use crate::manifest::Manifests;
 use crate::model::{Platform, RUNNER, SyncTool, Values};
 use crate::pipeline;
 use crate::render::{self, Templates};
 use crate::values::{Tree, nearest};
 
-/// Parses the templates and the shared scripts in the background, while the values are read. The
-/// current thread joins the thread pool, because handing work over to other threads costs more than it saves.
+/// Parses the templates in the background, while the values are read. The current thread joins the thread pool, because handing
+/// work over to other threads costs more than it saves.
 fn warm() {
     if ThreadPoolBuilder::new().use_current_thread().build_global().is_ok() {
-        rayon::spawn(|| {
-            render::parse();
-            let templates = Templates::default();
-            let shared = ["part/functions.sh", "part/node.sh", "part/fallback.sh"];
-            shared.into_iter().filter_map(|path| templates.text(path)).for_each(prepare_script);
-        });
+        rayon::spawn(render::parse);
     }
 }
 

@@ -27,6 +27,5 @@ pub use order::sort;
 pub use patch::Patch;
 #[doc(hidden)]
 pub use reference::ObjectRef;
-pub(crate) use script::prepare as prepare_script;
 
 pub use crate::moved::in_manifest::*;

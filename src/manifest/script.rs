@@ -5,22 +5,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
 /// A function of a sourced file, or a line outside such functions.
 struct Piece {
     function: Option<String>,
     code: String,
-    uses: OnceLock<Uses>,
+    uses: Uses,
 }
 
 impl Piece {
     fn new(function: Option<String>, code: String) -> Piece {
-        Piece { function, code, uses: OnceLock::new() }
-    }
-
-    fn uses(&self) -> &Uses {
-        self.uses.get_or_init(|| Uses::of(&self.code))
+        Piece { function, uses: Uses::of(&code), code }
     }
 }
 
@@ -56,53 +52,25 @@ impl Uses {
     }
 }
 
-/// The last results of a function. Workloads, and the platforms of a fleet, have the same few scripts.
-struct Memo<K, V>(Mutex<BTreeMap<K, V>>);
-
-impl<K: Ord, V: Clone> Memo<K, V> {
-    const MOST: usize = 64;
-
-    const fn new() -> Self {
-        Memo(Mutex::new(BTreeMap::new()))
+/// Like [`pieces`], with a cache: workloads, and the platforms of a fleet, have the same few scripts.
+fn known_pieces(text: &str) -> Arc<[Piece]> {
+    const MOST_SCRIPTS: usize = 64;
+    static CACHE: Mutex<BTreeMap<String, Arc<[Piece]>>> = Mutex::new(BTreeMap::new());
+    let lock = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(known) = lock().get(text) {
+        return known.clone();
     }
-
-    fn get(&self, key: K, compute: impl FnOnce() -> V) -> V {
-        let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(known) = lock().get(&key) {
-            return known.clone();
-        }
-        let value = compute();
-        let mut known = lock();
-        if known.len() >= Self::MOST {
-            known.clear();
-        }
-        known.insert(key, value.clone());
-        value
+    let pieces: Arc<[Piece]> = pieces(text).into();
+    let mut cache = lock();
+    if cache.len() >= MOST_SCRIPTS {
+        cache.clear();
     }
+    cache.insert(text.to_owned(), pieces.clone());
+    pieces
 }
 
 /// Returns the code of each of `scripts` (file name and text) that they or the `commands` of containers can reach.
 pub(super) fn executed(scripts: &[(&str, &str)], commands: &[&str]) -> Vec<String> {
-    type Input = (Vec<[String; 2]>, Vec<String>);
-    static EXECUTED: Memo<Input, Vec<String>> = Memo::new();
-    let input = (
-        scripts.iter().map(|&(name, text)| [name.to_owned(), text.to_owned()]).collect(),
-        commands.iter().map(|&command| command.to_owned()).collect(),
-    );
-    EXECUTED.get(input, || reached(scripts, commands))
-}
-
-fn known_pieces(text: &str) -> Arc<[Piece]> {
-    static PIECES: Memo<String, Arc<[Piece]>> = Memo::new();
-    PIECES.get(text.to_owned(), || pieces(text).into())
-}
-
-/// Analyses a script ahead of the checksums that need it.
-pub(crate) fn prepare(text: &str) {
-    known_pieces(text).iter().for_each(|piece| _ = piece.uses());
-}
-
-fn reached(scripts: &[(&str, &str)], commands: &[&str]) -> Vec<String> {
     let files: Vec<_> = scripts.iter().map(|&(_, text)| known_pieces(text)).collect();
     let names: BTreeSet<&str> = scripts.iter().map(|(name, _)| *name).collect();
     let commands: Vec<Piece> = commands.iter().map(|&command| Piece::new(None, command.to_owned())).collect();
@@ -115,7 +83,7 @@ fn reached(scripts: &[(&str, &str)], commands: &[&str]) -> Vec<String> {
         }
     }
     while let Some(piece) = open.pop() {
-        let uses = piece.uses();
+        let uses = &piece.uses;
         // Unknown code could call any function.
         if uses.has_eval || uses.sourced.iter().any(|name| !names.contains(name.as_str())) {
             uncalled.clear();
