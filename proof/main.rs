@@ -25,6 +25,7 @@ mod decoding;
 mod differential;
 mod expressions;
 mod go;
+mod helm;
 mod kubeconform;
 mod links;
 mod loopback;
@@ -78,6 +79,11 @@ fn main() -> ExitCode {
     if arguments.list {
         let all = [trials(), real::trials(scope, &arguments)].into_iter().flatten().collect();
         return libtest_mimic::run(&arguments, all).exit_code();
+    }
+    if std::env::var_os("CPGEN_PREPARE").is_some() {
+        // The gate builds what the cases need while other steps run.
+        let prepared = real::prepare(scope, &arguments).inspect_err(|error| eprintln!("error: {error:#}"));
+        return if prepared.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
     }
     if real::is_inside() {
         return real::run(scope, &arguments);
@@ -143,6 +149,7 @@ fn trials() -> Vec<Trial> {
         readback::trials(),
         sarif::trials(),
         pipelines::trials(),
+        helm::trials(),
         builder::trials(),
         monitoring::trials(),
         new_component::trials(),

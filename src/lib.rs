@@ -7,6 +7,7 @@
 
 mod apply;
 mod change;
+mod chart;
 pub mod check;
 pub mod cli;
 #[doc(hidden)]

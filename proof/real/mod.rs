@@ -55,12 +55,11 @@ impl Scope {
     }
 }
 
-/// Builds what the chosen cases need, and starts them in one sandbox or in two: cases without real nodes use the time
-/// that the others spend waiting.
-pub fn start(scope: Scope, arguments: &Arguments) -> Result<Vec<Sandbox>> {
+/// Builds what the chosen cases need.
+pub fn prepare(scope: Scope, arguments: &Arguments) -> Result<()> {
     let chosen = cases::chosen(scope, arguments);
     if chosen.is_empty() {
-        return Ok(Vec::new());
+        return Ok(());
     }
     let missing = build::requirements();
     if !missing.is_empty() {
@@ -71,7 +70,14 @@ pub fn start(scope: Scope, arguments: &Arguments) -> Result<Vec<Sandbox>> {
             missing.join("\n  ")
         );
     }
-    cases::prepare(&chosen)?;
+    cases::prepare(&chosen)
+}
+
+/// Prepares the chosen cases, and starts them in one sandbox or in two: cases without real nodes use the time that the others
+/// spend waiting.
+pub fn start(scope: Scope, arguments: &Arguments) -> Result<Vec<Sandbox>> {
+    prepare(scope, arguments)?;
+    let chosen = cases::chosen(scope, arguments);
     let is_needed = |part: &Part| chosen.iter().any(|(case, _)| case.shape.part() == *part);
     [Part::RealNodes, Part::Beside].into_iter().filter(is_needed).map(Sandbox::start).collect()
 }

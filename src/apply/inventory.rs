@@ -116,7 +116,8 @@ impl<'o> Inventory<'o> {
     /// no topics, users and connectors, so they prove nothing about provisioning and Connect.
     pub fn rendered_before<'p>(&self, previous: &'p [Object], wanted: &[Object]) -> BTreeMap<ObjectRef, &'p Value> {
         let is_live = |objects: &[Object]| {
-            carried(values_of(objects)).zip(self.carried()).is_some_and(|(own, live)| own["data"] == live["data"])
+            let pair = carried(values_of(objects)).zip(self.carried());
+            pair.is_some_and(|(own, live)| own["data"]["values.yaml"] == live["data"]["values.yaml"])
         };
         // An earlier run may have applied the ConfigMap of `wanted` already.
         let is_known = is_live(previous) || is_live(wanted);

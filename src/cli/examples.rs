@@ -2,7 +2,14 @@
 
 /// By the words of the command. `apply` and `status` have theirs beside their flags.
 const EXAMPLES: &[(&str, &[&str])] = &[
-    ("render", &["-f orders.yaml | kubectl apply -f -", "-f orders.yaml --output-dir manifests --prune"]),
+    (
+        "render",
+        &[
+            "-f orders.yaml | kubectl apply -f -",
+            "-f orders.yaml --output-dir manifests --prune",
+            "-f orders.yaml --chart chart",
+        ],
+    ),
     ("validate", &["manifests --kube-version 1.34..latest --summary"]),
     ("lint", &["server.properties", "-f orders.yaml"]),
     ("diff", &["old.yaml new.yaml --fail-on risk"]),

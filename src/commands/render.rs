@@ -7,6 +7,7 @@ use rayon::ThreadPoolBuilder;
 use super::input::{self, wrong_flag};
 use super::{Failure, Output, exceptions, fleet};
 use crate::apply::runner;
+use crate::chart::{self, Chart};
 use crate::check::{Checked, check};
 use crate::cli::{Format, Input, Render};
 use crate::emit;
@@ -38,6 +39,9 @@ pub fn run(args: &Render, output: &mut Output) -> Result<(), Failure> {
     let checked = with_runner(checked, &platform, &input, &templates)?;
     let checked = with_kustomization(only(checked, &args.show_only)?, &platform, args)?;
     output.warn(findings);
+    if let Some(folder) = &args.chart {
+        return write_chart(&checked, &platform, folder, output);
+    }
     if let Some(folder) = &args.output_dir {
         let written = emit::directory(&checked, folder, args.prune, waiting)?;
         output.messages.push_str(&summary(&written, folder));
@@ -50,6 +54,24 @@ pub fn run(args: &Render, output: &mut Output) -> Result<(), Failure> {
     }
     // The process ends here. Freeing every object would take a tenth of its time.
     std::mem::forget((tree, platform, checked));
+    Ok(())
+}
+
+/// Writes the chart, unless Helm could not install it.
+fn write_chart(checked: &Checked, platform: &Platform, folder: &Path, output: &mut Output) -> Result<(), Failure> {
+    if platform.runner.as_ref().is_some_and(|runner| runner.tool == SyncTool::Flux) {
+        let sentence = "the runner for Flux needs a Kustomization of its own, and a chart has none".to_owned();
+        return Err(wrong_flag("--chart", sentence, "remove `gitops.runner`, or use --output-dir".to_owned()));
+    }
+    let Chart { files, release_bytes } = Chart::new(checked, platform)?;
+    let size = format!("about {release_bytes} bytes, and Helm's Secret holds {}", chart::MOST_BYTES);
+    if release_bytes > chart::MOST_BYTES {
+        let fix =
+            "use `cpgen apply` or --output-dir, which have no such limit, or declare fewer schemas and topics here";
+        return Err(wrong_flag("--chart", format!("a release of this chart would take {size}"), fix.to_owned()));
+    }
+    let written = emit::directory::files(files, folder, waiting)?;
+    output.messages.push_str(&format!("{}a release takes {size}\n", summary(&written, folder)));
     Ok(())
 }
 

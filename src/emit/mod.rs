@@ -20,7 +20,7 @@ pub use crate::moved::in_emit::*;
 const SOURCE: &str = "# Source: cpgen/";
 
 /// Returns the comment line that names the template of an object.
-fn source_line(template: &str) -> String {
+pub(crate) fn source_line(template: &str) -> String {
     // A line break in a file name must not end the comment.
     let template: String = template.chars().map(|c| if c.is_control() { '?' } else { c }).collect();
     format!("{SOURCE}{template}\n")

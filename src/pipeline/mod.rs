@@ -2,6 +2,7 @@
 
 pub(crate) mod carried;
 mod kafka;
+pub(crate) mod staged;
 
 use std::mem::take;
 use std::sync::Arc;
@@ -17,6 +18,7 @@ use crate::model::task::Planned;
 use crate::model::{FORMATS, PlacedPatch, Platform, Values, resolve_planned};
 use crate::render::{self, Templates};
 use crate::values::{Node, Tree, layer, parse, read};
+use staged::StagedSettings;
 
 /// Lays values files over `base`, one after another. [`crate::model::apply_shared_defaults`] completes the result.
 pub fn layers(mut base: Tree, files: &[Arc<Source>], findings: &mut Findings) -> Tree {
@@ -58,13 +60,13 @@ pub(crate) fn build_planned<E: From<Findings>>(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<(Platform, Checked), E> {
-    let mut typed = Value::Null;
+    let (mut typed, mut staged) = (Value::Null, StagedSettings::default());
     let load = |values: &mut Values, findings: &mut Findings| {
-        typed = carried::typed(values);
+        (typed, staged) = (carried::typed(values), StagedSettings::of_values(values));
         load(values, findings)
     };
     let platform = platform(tree, planned, load, exceptions, findings)?;
-    let objects = objects(&platform, Some((tree, &typed)), templates)?;
+    let objects = objects(&platform, Some((tree, &typed, staged)), templates)?;
     let (checked, found, mistakes) = check_beside(objects, platform.kubernetes_minor, |all| kafka::mistakes(all, tree));
     findings.extend(found);
     let checked = checked.ok_or_else(|| take(findings))?;
@@ -102,12 +104,18 @@ pub(crate) fn manifests(
 }
 
 /// Renders the templates, and applies patches, label, checksums and apply order. The objects carry `values`, if there are any.
-fn objects(platform: &Platform, values: Option<(&Tree, &Value)>, templates: &Templates) -> Result<Manifests, Findings> {
+fn objects(
+    platform: &Platform,
+    values: Option<(&Tree, &Value, StagedSettings)>,
+    templates: &Templates,
+) -> Result<Manifests, Findings> {
     let rendered = render::render(platform, templates)?;
     let mut manifests = Manifests::parse(rendered)?;
-    if let Some((tree, typed)) = values {
+    if let Some((tree, typed, staged)) = values {
         let has_secrets = manifests.objects().iter().any(|object| object.kind() == "Secret");
-        manifests.push(carried::config_map(tree, typed, platform, has_secrets));
+        let mut config_map = carried::config_map(tree, typed, platform, has_secrets);
+        config_map.value["data"][staged::KEY] = staged.lines(platform, manifests.objects()).into();
+        manifests.push(config_map);
     }
     if let Some(namespace) = &platform.namespace {
         place(&mut manifests, namespace, platform.kubernetes_minor);

@@ -1,6 +1,7 @@
 //! Helpers for several tests.
 
 pub mod binary;
+pub mod chart;
 pub mod corridor;
 pub mod instance;
 pub mod judging;

@@ -13,6 +13,7 @@ mod essentials;
 mod failing;
 mod failover;
 mod growing;
+mod helm;
 mod judging;
 mod migrating;
 mod misfortune;
@@ -119,6 +120,7 @@ impl When {
 pub const CASES: &[&[Case]] = &[
     admission::CASES,
     judging::CASES,
+    helm::CASES,
     scheduling::CASES,
     applying::CASES,
     booting::CASES,
@@ -194,6 +196,9 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("backup::") || case.name == "essentials::restore") {
         build::go::source_of("snapshots")?;
+    }
+    if chosen.iter().any(|(case, _)| case.name.starts_with("helm::")) {
+        crate::helm::program()?;
     }
     Ok(())
 }

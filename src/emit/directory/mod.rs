@@ -2,6 +2,7 @@
 
 mod error;
 mod file;
+mod files;
 mod fleet;
 pub(crate) mod listing;
 mod lock;
@@ -14,6 +15,7 @@ use kube_verdict::yaml;
 
 pub use error::DirectoryError;
 use file::{OutputFile, check_path, replace};
+pub(crate) use files::files;
 pub use fleet::{Fleet, Spool, Spooled};
 use lock::Lock;
 
@@ -52,7 +54,7 @@ pub fn directory(checked: &Checked, dir: &Path, prune: bool, waits: fn(&Path)) -
 }
 
 /// Returns the text of the file for an object.
-fn text(object: &Object) -> String {
+pub(crate) fn text(object: &Object) -> String {
     let mut text = source_line(&object.template);
     yaml::write(&object.value, &mut text);
     text

@@ -1,0 +1,21 @@
+#!/usr/bin/env bash
+# Fails if the staged settings that run differ from those of the revision. The template has the same rule for upgrades.
+set -euf
+changed=
+for line in ${RUNNING:-}; do
+  subject=${line%=*}
+  if [[ $'\n'$WANTED != *$'\n'"$line"$'\n'* && ($'\n'$WANTED == *$'\n'"$subject="* || $subject == kafka.listeners.*) ]]; then
+    changed+=", $subject"
+  fi
+done
+if [ -z "${RUNNING:-}" ]; then
+  echo "The cluster does not say which settings run, so this rollback may need stages. Nothing has changed."
+elif [ -n "$changed" ]; then
+  echo "This rollback may need stages, because it changes ${changed#, }. Nothing has changed."
+else
+  exit 0
+fi
+echo "Run this with the values of that revision, and then the same helm rollback again:"
+echo "  cpgen apply -f VALUES --accept other-owner --field-manager helm"
+echo "To stay where you are, roll back to the revision that helm history shows as deployed. Until then, Helm refuses upgrades."
+exit 1
