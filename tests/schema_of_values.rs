@@ -44,9 +44,8 @@ fn right() -> BTreeMap<String, Value> {
     }
     let schema = schema();
     for page in pages() {
-        // Pages also show manifests, templates and values of other tools, and the README a wrong example.
-        let is_values =
-            |text: &str| !text.contains("apiVersion:") && !text.contains("{{") && !text.starts_with("# wrong.yaml");
+        // Pages also show manifests, templates and values of other tools.
+        let is_values = |text: &str| !text.contains("apiVersion:") && !text.contains("{{");
         for block in page.blocks().iter().filter(|block| block.language == "yaml" && is_values(&block.text)) {
             let values = yaml(&block.text);
             if values.as_object().is_some_and(|map| map.keys().all(|key| schema["properties"].get(key).is_some())) {
