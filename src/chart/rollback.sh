@@ -17,5 +17,6 @@ else
 fi
 echo "Run this with the values of that revision, and then the same helm rollback again:"
 echo "  cpgen apply -f VALUES --accept other-owner --field-manager helm"
-echo "To stay where you are, roll back to the revision that helm history shows as deployed. Until then, Helm refuses upgrades."
+echo "Until then, Helm refuses upgrades. To give up the rollback, delete its revision:"
+echo "  kubectl delete secret --namespace NAMESPACE --selector owner=helm,name=RELEASE,status=pending-rollback"
 exit 1

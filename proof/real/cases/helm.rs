@@ -73,11 +73,28 @@ impl Release<'_> {
     }
 }
 
+/// Lets the API server take the kinds of the Prometheus Operator, with any content.
+fn define_monitoring(cluster: &Cluster) -> Result<()> {
+    for kind in ["PodMonitor", "PrometheusRule"] {
+        let (group, plural) = ("monitoring.coreos.com", format!("{}s", kind.to_lowercase()));
+        let schema = json!({ "openAPIV3Schema": { "type": "object", "x-kubernetes-preserve-unknown-fields": true } });
+        let versions = json!([{ "name": "v1", "served": true, "storage": true, "schema": schema }]);
+        let definition = json!({
+            "apiVersion": "apiextensions.k8s.io/v1",
+            "kind": "CustomResourceDefinition",
+            "metadata": { "name": format!("{plural}.{group}") },
+            "spec": { "group": group, "scope": "Namespaced", "names": { "kind": kind, "plural": plural }, "versions": versions },
+        });
+        cluster.apply(&definition.to_string(), &[])?;
+    }
+    Ok(())
+}
+
 /// Each preset is installed as it is, upgraded to monitoring, users and a mirror, and uninstalled.
 fn presets(stand: &mut Stand) -> Result<String> {
     let (cluster, more) = (&stand.cluster, stand.cluster.folder().join("everything.yaml"));
-    // This API server has no PodMonitors.
-    fs::write(&more, EVERYTHING.replace("monitoring: {", "monitoring: { scrape: annotations,"))?;
+    fs::write(&more, EVERYTHING)?;
+    define_monitoring(cluster)?;
     let sizes = at_once(&profiles(), |preset| {
         let namespace = format!("helm-{preset}");
         let plain = Platform::of_values(project(&format!("values/{preset}.yaml")).as_ref(), "", &namespace);
@@ -115,9 +132,10 @@ fn refusals(stand: &mut Stand) -> Result<String> {
     let platform = platform.with(&["-n", "helm-refusals", "--kube-version", stand.kube_version()]);
     let release = Release::of(cluster, &platform)?;
     let render = |values: &str| {
-        fs::write(&file, values.replace("monitoring: {", "monitoring: { scrape: annotations,"))?;
+        fs::write(&file, values)?;
         release.render(&platform)
     };
+    define_monitoring(cluster)?;
     render("{}")?;
     release.helm("install kafka chart", 0, &[])?;
     let changes = Vec::from_iter(CHANGES.iter().filter(|(old, ..)| *old == "{}"));
@@ -182,7 +200,8 @@ fn day_two(stand: &mut Stand) -> Result<String> {
     // The rollback would stop a broker with its partitions. The user stays, and then goes back after all.
     let refused = ["This rollback may need stages", "nodes", "cpgen apply"];
     release.helm("rollback kafka 1", 1, &refused)?;
-    release.helm("rollback kafka 4 --wait", 0, &[])?;
+    release.helm("upgrade kafka chart", 1, &["is in progress"])?;
+    cluster.ask(&["delete", "secret", "-n", "helmed", "-l", "owner=helm,name=kafka,status=pending-rollback"])?;
     release.helm("upgrade kafka chart --wait", 0, &[])?;
     ensure!(pods()? == before, "Helm has restarted or stopped a broker");
     release.helm("rollback kafka 1", 1, &refused)?;
