@@ -1,16 +1,14 @@
 //! `cargo bench --bench render`: compares cpgen with `helm template`, whole processes in turn, and renders fleets of
-//! many platforms. Prints the table of docs/benchmarks.md. Needs Go to build Helm.
+//! many platforms. Prints the table of docs/benchmarks.md. Needs `helm`.
 
 mod measure;
 
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use measure::{CPGEN, Figures, command, in_turn, text};
 
-const HELM: &str = "helm.sh/helm/v4/cmd/helm@v4.3.1";
 const RUNS: usize = 21;
 
 fn main() {
@@ -18,7 +16,8 @@ fn main() {
     let work = Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench");
     let _ = fs::remove_dir_all(work.join("fleet"));
     fs::create_dir_all(&work).expect("a directory to work in");
-    let helm = helm(&work);
+    let version = command("helm", &["version", "--short"]).output().expect("this benchmark needs helm");
+    println!("Helm {}", String::from_utf8_lossy(&version.stdout));
     let values = root.join("values/production.yaml");
     let (plain, objects) = chart(&work, "plain", &values);
     let (chart, _) = chart(&work, "chart", &values);
@@ -30,8 +29,8 @@ fn main() {
         RUNS,
         [
             &|| command(CPGEN, &["render", "-f", &text(&values)]),
-            &|| command(&text(&helm), &["template", "orders", &text(&plain)]),
-            &|| command(&text(&helm), &["template", "orders", &text(&chart), "-f", &text(&values)]),
+            &|| command("helm", &["template", "orders", &text(&plain)]),
+            &|| command("helm", &["template", "orders", &text(&chart), "-f", &text(&values)]),
         ],
     );
     // All ratios are against the plain chart, with which Helm is fastest.
@@ -80,17 +79,6 @@ fn row(what: &str, figures: &Figures, ratio: Option<f64>) {
         if ratio < 10.0 { format!("{ratio:.1} times as fast") } else { format!("{ratio:.0} times as fast") }
     });
     println!("| {what} | {:.1} ms | {:.0} MiB | {ratio} |", figures.seconds * 1000.0, figures.mebibytes);
-}
-
-/// Builds Helm from its Go module and returns the path of the binary.
-fn helm(work: &Path) -> PathBuf {
-    let folder = work.join("bin");
-    let helm = folder.join("helm");
-    if !helm.exists() {
-        let status = Command::new("go").args(["install", HELM]).env("GOBIN", &folder).status();
-        assert!(status.is_ok_and(|status| status.success()), "helm cannot be built: is Go there?");
-    }
-    helm
 }
 
 /// Creates a chart whose templates are the objects that cpgen renders, with the release name as the only value. Returns

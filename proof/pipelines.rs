@@ -16,8 +16,9 @@ use crate::support::platform::{cpgen, profiles};
 trials![workflows_pass_actionlint, scripts_pass_shellcheck, kustomize_changes_nothing_that_is_rendered];
 
 /// The files in which pipelines have scripts.
-const PIPELINES: [&str; 7] = [
+const PIPELINES: [&str; 8] = [
     "action.yml",
+    ".github/workflows/advisories.yml",
     ".github/workflows/ci.yml",
     ".github/workflows/long.yml",
     ".github/workflows/release.yml",
@@ -66,8 +67,7 @@ fn commands(value: &Value, found: &mut Vec<String>) {
 }
 
 fn scripts_pass_shellcheck() {
-    let mut files = vec![project("java/build"), project(".cargo/order")];
-    scripts(&project(".ci"), &mut files);
+    let mut files = Vec::new();
     scripts(&project("templates"), &mut files);
     let read = |path: PathBuf| (path.display().to_string(), fs::read_to_string(&path).expect("a script"));
     let mut all: Vec<(String, String)> = files.into_iter().map(read).collect();

@@ -5,7 +5,7 @@ mod peak;
 
 use std::path::Path;
 use std::process::Command;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use peak::peak;
 
@@ -20,18 +20,12 @@ pub struct Figures {
     pub mebibytes: f64,
 }
 
-/// For some milliseconds after another program, even an empty one takes half as long again.
-const WARM_UP: Duration = Duration::from_millis(20);
-
-/// Runs the commands in turn. Before each measured run, the same command runs for [`WARM_UP`], and at least once.
+/// Runs each command once to fill the page cache, and then measures them in turn.
 pub fn in_turn<const N: usize>(runs: usize, commands: [&dyn Fn() -> Command; N]) -> [Figures; N] {
     let mut all: [Vec<(f64, f64)>; N] = std::array::from_fn(|_| Vec::new());
+    commands.iter().for_each(|make| _ = run(make()));
     for _ in 0..runs {
         for (figures, make) in all.iter_mut().zip(&commands) {
-            let begin = Instant::now();
-            while begin.elapsed() < WARM_UP {
-                run(make());
-            }
             figures.push(run(make()));
         }
     }
