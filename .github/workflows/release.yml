@@ -22,14 +22,14 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       - run: .ci/release/notes "$GITHUB_REF_NAME"
-      - run: cargo build --release --locked --config .cargo/static.toml --target "$TARGET"
-      - run: target/"$TARGET"/release/cpgen --version
+      - run: cargo build --profile dist --locked --config .cargo/static.toml --target "$TARGET"
+      - run: target/"$TARGET"/dist/cpgen --version
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: ${{ matrix.platform }}
           path: |
-            target/${{ matrix.target }}/release/cpgen
-            target/${{ matrix.target }}/release/cpgen.exe
+            target/${{ matrix.target }}/dist/cpgen
+            target/${{ matrix.target }}/dist/cpgen.exe
 
   publish:
     needs: build
