@@ -1,10 +1,10 @@
 use std::sync::Arc;
 
-use kube_verdict::source::{Finding, Findings, Place, Source};
+use kube_verdict::source::{Finding, Findings, Place, Source, false_indentation};
 use saphyr_parser::{Event, ScanError};
 
 use super::build::{Builder, Halt, too_deep};
-use super::decode::{check, place_after};
+use super::decode::{check, one, place_after};
 use super::{Node, Tree, json};
 
 /// Returns the tree of a values file. The format is YAML 1.2. Documents without content are ignored.
@@ -47,6 +47,9 @@ pub fn documents(source: &Arc<Source>) -> Result<Vec<Tree>, Findings> {
 /// Returns the documents that could be read, and the findings of the others.
 fn read(source: &Arc<Source>) -> Result<(Vec<Tree>, Findings), Findings> {
     check(source)?;
+    if let Some(finding) = false_indentation(source, "syntax") {
+        return Err(one(finding));
+    }
     if let Some((tree, findings)) = json::document(source) {
         return Ok((vec![tree], findings));
     }

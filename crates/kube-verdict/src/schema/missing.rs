@@ -13,6 +13,11 @@ pub fn missing(resource: &Resource, minor: Minor) -> Fault {
         let sentence = "only kustomize reads this file; no API server knows its kind".to_owned();
         return fault("unknown-kind", sentence, "validate the output of `kubectl kustomize FOLDER` instead".to_owned());
     }
+    if let Some(group) = openshift_group(api_version, kind) {
+        let sentence = format!("{kind} of v1 is a kind of OpenShift, which Kubernetes does not have");
+        let fix = format!("write `apiVersion: {group}.openshift.io/v1`, or skip it with --ignore-missing-schemas");
+        return fault("unknown-kind", sentence, fix);
+    }
     let known = lifecycle(api_version, kind);
     if let Some(removed) = known.and_then(|known| known.removed).filter(|removed| *removed <= minor.number()) {
         let sentence = format!("{kind} of {api_version} is gone since 1.{removed}");
@@ -47,6 +52,25 @@ pub fn missing(resource: &Resource, minor: Minor) -> Fault {
         _ => "give its CRD with --crd, or skip such objects with --ignore-missing-schemas".to_owned(),
     };
     fault("unknown-kind", sentence, fix)
+}
+
+/// Returns the API group of a kind that OpenShift's tools also take as `v1`, from the time before groups.
+pub fn openshift_group(api_version: &str, kind: &str) -> Option<&'static str> {
+    let group = match kind {
+        "Template" => "template",
+        "Route" => "route",
+        "DeploymentConfig" => "apps",
+        "Build" | "BuildConfig" => "build",
+        "Image" | "ImageStream" | "ImageStreamImport" | "ImageStreamTag" => "image",
+        "Project" | "ProjectRequest" => "project",
+        "SecurityContextConstraints" => "security",
+        "ClusterResourceQuota" => "quota",
+        "EgressNetworkPolicy" => "network",
+        "OAuthClient" => "oauth",
+        "Group" | "User" => "user",
+        _ => return None,
+    };
+    (api_version == "v1").then_some(group)
 }
 
 /// True if the API group belongs to Kubernetes itself.

@@ -4,7 +4,7 @@ use indexmap::IndexMap;
 
 use super::fault::{Fault, Faults, Path};
 use super::lifecycle::{advice, lifecycle};
-use super::missing::{is_built_in, missing};
+use super::missing::{is_built_in, missing, openshift_group};
 use super::open::{Check, Crd, Location, OpenSchema, WellKnown, metadata};
 use super::walk::Walk;
 use super::{Kind, Minor, Resource};
@@ -146,7 +146,11 @@ impl Schemas {
             None if let Some(definition) = self.well_known(api_version, kind) => {
                 (self.custom_by(resource, old, minor, definition), false)
             }
-            None if self.ignore_missing && !is_built_in(api_version) => (faults, true),
+            None if self.ignore_missing
+                && (!is_built_in(api_version) || openshift_group(api_version, kind).is_some()) =>
+            {
+                (faults, true)
+            }
             None => {
                 faults.push(missing(resource, minor));
                 (faults, true)

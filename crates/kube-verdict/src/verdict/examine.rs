@@ -9,7 +9,7 @@ use crate::references::{self, Scope};
 use crate::schema::open::is_definition;
 use crate::schema::{Fault, Judged, Minor, Resource, Schemas, resources, without_secrets};
 use crate::source::{Finding, Place, Source};
-use crate::yaml::{Content, Node, Span, parse};
+use crate::yaml::{Content, Node, Reader, Span, parse_written};
 
 /// Judges the objects in files.
 #[derive(Debug)]
@@ -80,7 +80,7 @@ impl Examiner {
 
     /// Judges every object of a file.
     pub fn examine(&self, source: &Arc<Source>) -> Examined {
-        let stream = parse(source);
+        let stream = parse_written(source, Reader::Kubectl);
         let mut examined = Examined::default();
         let shown = LazyCell::new(|| without_secrets(source));
         let broken =

@@ -1,7 +1,7 @@
 use std::borrow::Cow;
 use std::collections::HashMap;
 
-use super::{Content, Entry, Map, Node, Span};
+use super::{Content, Entry, Map, Node, Reader, Span};
 
 /// Up to this number of keys, a linear search is faster than a hash map.
 const FEW: usize = 16;
@@ -36,15 +36,16 @@ impl<'a> Entries<'a> {
         !self.merged.get_mut(at).is_some_and(std::mem::take)
     }
 
-    /// Merges a map, or a list of maps, and overrides existing keys. Earlier maps of a list win. kubectl merges at the
-    /// position of the `<<`, so only a key written after it overrides a merged one.
+    /// Merges a map, or a list of maps. Earlier maps of a list win. kubectl merges at the position of the `<<`, so only a key
+    /// written after it overrides a merged one. In Compose, the keys of the map itself win wherever they stand.
     ///
     /// Returns false if `source` is neither a map nor a list of maps.
-    pub fn merge(&mut self, source: &Node<'a>) -> bool {
+    pub fn merge(&mut self, source: &Node<'a>, reader: Reader) -> bool {
         match &source.content {
             Content::Map(entries) => {
                 for entry in entries {
                     match self.position(&entry.key) {
+                        Some(at) if reader == Reader::Compose && self.merged.get(at) != Some(&true) => {}
                         Some(at) => self.map.replace(at, entry.clone()),
                         None => {
                             self.merged.resize(self.map.len(), false);
@@ -56,7 +57,7 @@ impl<'a> Entries<'a> {
                 true
             }
             Content::List(list) => {
-                list.iter().rev().all(|item| matches!(item.content, Content::Map(_)) && self.merge(item))
+                list.iter().rev().all(|item| matches!(item.content, Content::Map(_)) && self.merge(item, reader))
             }
             _ => false,
         }

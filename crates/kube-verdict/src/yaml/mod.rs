@@ -18,6 +18,8 @@ pub use node::{Content, Entry, Node, Span};
 #[doc(hidden)]
 pub use part::{exact, fast};
 pub use read::{Document, Stream, parse, read};
+#[doc(hidden)]
+pub use read::{Reader, parse_written};
 pub use scalar::{Scalar, is_plain_safe, key_of, resolve};
 pub use write::write;
 

@@ -4,8 +4,8 @@ use serde_json::Value;
 
 use super::parser::{self, Shared};
 use super::split::{BOM, behind_separator, behind_separators, split, unreadable};
-use super::{Content, Node, Span, json};
-use crate::source::{Finding, Findings, Source};
+use super::{Content, Node, Scalar, Span, json, resolve};
+use crate::source::{Finding, Findings, Source, false_indentation};
 
 /// The documents and errors of a text.
 #[derive(Clone, Debug, Default)]
@@ -22,6 +22,41 @@ pub struct Stream<'a> {
 /// a row, reads scalars by YAML 1.1 ([`super::resolve`]), resolves anchors, aliases and merge keys, and leaves out
 /// empty documents.
 pub fn parse(source: &Arc<Source>) -> Stream<'_> {
+    parse_as(source, Reader::Kubectl)
+}
+
+/// The program whose rules count where readers of YAML differ.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub enum Reader {
+    /// kubectl and Helm, with go-yaml 2.
+    #[default]
+    Kubectl,
+    /// Docker Compose, with go-yaml 3: the keys of a map win over merged ones, and `yes` and `off` are text.
+    Compose,
+}
+
+impl Reader {
+    pub(super) fn resolve(self, text: &str) -> Scalar<'_> {
+        match resolve(text) {
+            Scalar::Value(Content::Bool(truth))
+                if self == Reader::Compose && !text.eq_ignore_ascii_case(&truth.to_string()) =>
+            {
+                Scalar::Value(Content::Text(text.into()))
+            }
+            scalar => scalar,
+        }
+    }
+}
+
+/// Like [`parse`], for a file that a person wrote. If its indentation only looks like spaces, that is the only finding.
+pub fn parse_written(source: &Arc<Source>, reader: Reader) -> Stream<'_> {
+    match false_indentation(source, "yaml-syntax") {
+        Some(finding) => Stream { broken: vec![finding], ..Stream::default() },
+        None => parse_as(source, reader),
+    }
+}
+
+fn parse_as(source: &Arc<Source>, reader: Reader) -> Stream<'_> {
     let mut stream = Stream::default();
     let text = source.text.as_str();
     if u32::try_from(text.len()).is_err() {
@@ -35,7 +70,7 @@ pub fn parse(source: &Arc<Source>) -> Stream<'_> {
         stream.broken.push(finding);
         return stream;
     }
-    let mut shared = Shared::default();
+    let mut shared = Shared::of(reader);
     for chunk in split(text, start) {
         match parser::parse(source, &chunk, &mut shared) {
             Ok(document) => stream.documents.extend(document),

@@ -199,7 +199,7 @@ impl<'a> Parser<'_, 'a> {
                 Ok(())
             }
             // An alias may refer to one map, but not to a list of maps.
-            Key::Merge if is_alias && value.list().is_some() || !entries.merge(&value) => {
+            Key::Merge if is_alias && value.list().is_some() || !entries.merge(&value, self.shared.reader) => {
                 Err(self.bad_merge(value.span))
             }
             Key::Merge => Ok(()),

@@ -17,7 +17,7 @@ mod refuse;
 use std::sync::Arc;
 
 use super::split::Chunk;
-use super::{Content, MAX_DEPTH, Node, Span};
+use super::{Content, MAX_DEPTH, Node, Reader, Span};
 use crate::source::{Finding, Source};
 use anchor::Anchors;
 use properties::Properties;
@@ -32,6 +32,13 @@ pub struct Shared {
     pub duplicates: Vec<Span>,
     /// The number of nodes that were copied for anchors and aliases.
     repeated: usize,
+    reader: Reader,
+}
+
+impl Shared {
+    pub fn of(reader: Reader) -> Shared {
+        Shared { reader, ..Shared::default() }
+    }
 }
 
 /// Parses the only document of `chunk`. `None` if it is empty or null.

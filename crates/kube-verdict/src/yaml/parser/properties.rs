@@ -144,7 +144,7 @@ impl<'a> Parser<'_, 'a> {
     pub(super) fn scalar(&mut self, atom: Atom<'a>, properties: Properties<'a>) -> Read<Node<'a>> {
         let Atom { text, is_plain, span } = atom;
         let scalar = match (text, properties.tag()) {
-            (Cow::Borrowed(text), None) if is_plain => resolve(text),
+            (Cow::Borrowed(text), None) if is_plain => self.shared.reader.resolve(text),
             // Text over several lines is never a number or a boolean.
             (text, None) => Scalar::Value(Content::Text(text)),
             (text, Some(tag)) => resolve_tagged(text, tag).map_err(|sentence| self.wrong_type(sentence, span))?,
