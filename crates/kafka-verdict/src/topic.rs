@@ -4,7 +4,8 @@ use kube_verdict::source::Severity;
 
 use crate::change::words::{duration, quoted};
 use crate::judge::mistake;
-use crate::judge::replicas::{MIN_ISR, TOO_FEW};
+use crate::judge::replication::MIN_ISR;
+use crate::judge::replication::brokers::TOO_FEW;
 use crate::property::{Mistake, Version};
 
 /// Returns what is wrong with the name of a topic, if anything is (`Topic.validate`).

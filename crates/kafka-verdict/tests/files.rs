@@ -180,3 +180,60 @@ fn what_cannot_be_judged_is_skipped() {
         assert_eq!(result(name, text), expected, "{text}");
     }
 }
+
+#[test]
+fn an_own_key_beats_a_merged_one_in_compose() {
+    let services = "x-env: &env
+  KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+  KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://a:9092
+  KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+  KAFKA_BROKER_ID: 1
+services:
+  a: { image: 'confluentinc/cp-kafka:7.9.2', environment: *env }
+  b:
+    image: confluentinc/cp-kafka:7.9.2
+    environment:
+      KAFKA_BROKER_ID: 2
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://b:9092
+      <<: *env
+";
+    assert_eq!(result("compose.yml", services), "valid");
+    assert!(result("compose.yml", &services.replace("      KAFKA_BROKER_ID: 2\n", "")).contains("[same-node-id]"));
+}
+
+#[test]
+fn a_file_with_only_a_login_is_a_part_of_a_configuration() {
+    let login = "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=\"a\" \
+                 password=\"${env:PASSWORD}\";\n";
+    assert!(!result("plain-jaas.conf", login).contains("warning"));
+    assert_eq!(result("client.properties", &format!("bootstrap.servers=k:9092\n{login}")), "warning[void-property]");
+}
+
+#[test]
+fn the_source_user_of_mirror_maker_needs_no_group() {
+    let user = |first: &str| {
+        let acl = |name: &str, operations: &str| {
+            format!("{{ resource: {{ type: topic, name: '{name}' }}, operations: [{operations}] }}")
+        };
+        format!(
+            "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaUser\nmetadata: {{ name: a, labels: {{ strimzi.io/cluster: k }} }}\n\
+             spec: {{ authentication: {{ type: tls }}, authorization: {{ type: simple, acls: [{}, {}] }} }}\n",
+            acl("*", first),
+            acl("mm2-offset-syncs.b.internal", "Read")
+        )
+    };
+    assert!(!result("user.yaml", &user("Read, DescribeConfigs")).contains("warning"));
+    assert_eq!(result("user.yaml", &user("Read")), "warning[user-rights]");
+}
+
+#[test]
+fn schema_registry_7_has_no_zookeeper() {
+    let registry = |tag: &str| {
+        format!(
+            "services:\n  registry:\n    image: confluentinc/cp-schema-registry:{tag}\n    environment:\n      \
+             SCHEMA_REGISTRY_HOST_NAME: registry\n      SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL: zk.example.com:2181\n"
+        )
+    };
+    assert_eq!(result("compose.yml", &registry("6.2.0")), "valid");
+    assert_eq!(result("compose.yml", &registry("7.0.0")), "warning[missing-property]");
+}

@@ -1,6 +1,7 @@
 //! The registry of rules is complete, and its examples are true.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use kafka_verdict::lint::examine;
 use kafka_verdict::properties::read;
@@ -63,4 +64,23 @@ fn names_are_those_of_no_other_crate() {
     assert_eq!(names.len(), rules().count(), "a rule has two entries");
     let taken: Vec<&str> = kube_verdict::rules::rules().map(|rule| rule.name).filter(|n| names.contains(n)).collect();
     assert!(taken.is_empty(), "kube-verdict has {taken:?} too");
+}
+
+#[test]
+fn each_rule_is_named_in_one_file_of_the_judge() {
+    let (mut folders, mut files) = (vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("src/judge")], Vec::new());
+    while let Some(folder) = folders.pop() {
+        for path in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
+            match path.is_dir() {
+                true => folders.push(path),
+                false => files.push((std::fs::read_to_string(&path).unwrap(), path)),
+            }
+        }
+    }
+    assert!(files.len() > 50);
+    for rule in rules() {
+        let name = format!("\"{}\"", rule.name);
+        let homes: Vec<_> = files.iter().filter(|(text, _)| text.contains(&name)).map(|(_, path)| path).collect();
+        assert!(homes.len() <= 1, "{name} is in {homes:?}");
+    }
 }

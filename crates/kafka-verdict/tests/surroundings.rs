@@ -1,6 +1,6 @@
 //! Servers against their Java, their image, the objects beside them and their operator. Each case is one change.
 
-use crate::changes::{COMPOSE, Change, OPERATORS, check, check_in, options, pod, replace, set};
+use crate::changes::{COMPOSE, Change, OPERATORS, PLATFORM, check, check_in, findings, options, pod, replace, set};
 
 /// Adds an object to `platform.yaml`.
 fn object(version: &str, kind: &str, rest: &str) -> Change {
@@ -433,4 +433,35 @@ fn voters_that_wait_for_each_other_in_a_chain_never_start() {
             ("impatient-probe", &[application, impatient]),
         ],
     );
+}
+
+#[test]
+fn names_of_pods_that_dns_does_not_know() {
+    let by_name = |variable: &str| {
+        let from = |field: &str| format!("{variable}, valueFrom: {{ fieldRef: {{ fieldPath: {field}");
+        replace(&from("status.podIP"), &from("metadata.name"))
+    };
+    check([
+        ("pod-address", &[by_name("SCHEMA_REGISTRY_HOST_NAME")]),
+        ("", &[by_name("SCHEMA_REGISTRY_HOST_NAME"), replace("replicas: 2", "replicas: 1")]),
+        ("pod-address", &[by_name("CONNECT_REST_ADVERTISED_HOST_NAME")]),
+        ("pod-address", &[replace("APPS://$(POD).kafka-pods:9094", "APPS://$(POD):9094")]),
+    ]);
+}
+
+#[test]
+fn classes_and_scripts_that_an_image_lacks() {
+    let reporter = set("kafka", "KAFKA_METRIC_REPORTERS", "com.example.Reporter");
+    let script = "command: [bash, -c, \"export KAFKA_NODE_ID=${HOSTNAME##*-}; exec /etc/confluent/docker/run\"]";
+    let jars =
+        replace("volumeMounts: [{ name: data,", "volumeMounts: [{ name: data, mountPath: /opt/libs }, { name: data,");
+    let has = |rule: &str, changes: &[Change]| findings(PLATFORM, changes).iter().any(|(found, _)| *found == rule);
+    assert!(has("missing-class", &[reporter.clone(), replace(script, "")]));
+    assert!(!has("missing-class", &[reporter, replace(script, ""), jars]));
+    assert!(has("foreign-image", &[replace("confluentinc/cp-kafka:7.9.2", "apache/kafka:3.9.0")]));
+}
+
+#[test]
+fn a_huge_disk_needs_more_than_half_an_hour() {
+    check([("impatient-probe", &[replace("storage: 100Gi", "storage: 8Ti")])]);
 }

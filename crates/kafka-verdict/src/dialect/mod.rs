@@ -2,3 +2,4 @@
 
 pub(crate) mod bitnami;
 pub mod cpgen;
+pub mod strimzi;

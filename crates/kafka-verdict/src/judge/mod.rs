@@ -1,70 +1,33 @@
 //! Rules on the processes of a platform: does each one start, and do they work together?
 //!
-//! Each rule is a function that returns [`Fault`]s. [`faults`] gives it every process. A fault is an error only if a real
-//! process stopped with the example in `rules/`, which a proof starts.
+//! Each folder is a subject, and each rule is named in one file only. That file has the checks of the rule for all kinds of
+//! input, and its `faults` or `of_objects` says which of them apply. A fault is an error only if a real process stopped with
+//! the example in `rules/`, which a proof starts.
 
-mod access;
-mod acls;
-mod addresses;
-mod advertised;
-mod classes;
-mod clients;
+mod auth;
 mod combinations;
-mod confluent;
-mod connectors;
-mod disks;
-mod files;
-mod flags;
-mod flows;
-mod folders;
-mod handlers;
-mod ids;
-mod ignored;
+mod connect;
 mod images;
-mod java;
-mod listeners;
-mod login;
-mod memory;
-mod mirrors;
-mod numbers;
+mod jvm;
+mod limits;
+mod network;
 mod operators;
-mod passwords;
-mod peers;
-mod placement;
 mod pods;
-mod policies;
-mod ports;
 mod probes;
 mod quorum;
-mod references;
-mod releases;
-pub(crate) mod replicas;
-mod retention;
-mod runtime;
-mod scheduling;
-mod selectors;
-mod services;
-mod sessions;
-mod shutdown;
-mod statements;
-mod strimzi;
-mod supplies;
-mod tokens;
+pub(crate) mod replication;
+mod servers;
+mod spelling;
+mod storage;
 mod topics;
-mod transforms;
-mod units;
-mod visitors;
-mod volumes;
-mod workers;
-mod zookeeper;
 
 use std::collections::HashSet;
 
 use kube_verdict::diff::Id;
 use kube_verdict::source::Severity;
 
-use crate::platform::Platform;
-use crate::platform::process::{Origin, Process, Program};
+use crate::platform::process::{Origin, Process, Program, Vendor};
+use crate::platform::{Platform, SERVICE};
 use crate::property::{self, Mistake, Server, Version};
 
 /// The part of an object that has the fault.
@@ -97,63 +60,91 @@ pub struct Fault<'o> {
 
 type Check = for<'o> fn(&Process<'o>, &Platform<'o>) -> Vec<Fault<'o>>;
 
+/// Checks of each process.
 const CHECKS: &[Check] = &[
-    listeners::faults,
-    addresses::faults,
-    quorum::faults,
-    ids::faults,
-    replicas::faults,
-    volumes::faults,
-    numbers::faults,
-    login::faults,
-    classes::faults,
-    java::faults,
-    clients::faults,
-    images::faults,
-    files::faults,
-    zookeeper::faults,
-    ports::faults,
-    probes::faults,
-    pods::faults,
-    shutdown::faults,
-    placement::faults,
-    retention::faults,
-    peers::faults,
-    access::faults,
-    tokens::faults,
-    ignored::faults,
-    passwords::faults,
-    sessions::faults,
-    advertised::faults,
-    disks::faults,
-    handlers::faults,
-    references::faults,
-    releases::faults,
-    scheduling::faults,
-    services::faults,
-    statements::faults,
-    units::faults,
-    folders::faults,
-    mirrors::faults,
+    auth::jaas::faults,
+    auth::listeners::faults,
+    auth::nodes::faults,
+    auth::oauth::faults,
+    auth::secrets::faults,
+    auth::tls::faults,
     combinations::faults,
+    combinations::units::faults,
+    connect::flows::faults,
+    connect::ignored::faults,
+    connect::mirror_maker::faults,
+    connect::plugins::faults,
+    connect::providers::faults,
+    connect::workers::faults,
+    images::classes::faults,
+    images::edition::faults,
+    images::expansion::faults,
+    images::logging::faults,
+    images::start_script::faults,
+    images::tags::faults,
+    images::unread::faults,
+    jvm::faults,
+    limits::messages::faults,
+    limits::order::faults,
+    limits::sessions::faults,
+    network::advertised::faults,
+    network::bootstrap::faults,
+    network::busy_ports::faults,
+    network::closed_ports::faults,
+    network::dns::faults,
+    network::listeners::faults,
+    network::outside::faults,
+    network::policies::faults,
+    network::urls::faults,
+    pods::disruption::faults,
+    pods::references::faults,
+    pods::shutdown::faults,
+    pods::spread::faults,
+    pods::start_order::faults,
+    pods::unschedulable::faults,
+    pods::user::faults,
+    probes::failing::faults,
+    probes::http::faults,
+    probes::programs::faults,
+    probes::timing::faults,
+    quorum::cluster_id::faults,
+    quorum::node_ids::faults,
+    quorum::size::faults,
+    quorum::voters::faults,
+    quorum::zookeeper::faults,
+    replication::brokers::faults,
+    replication::copies::faults,
+    replication::racks::faults,
+    servers::ksql::faults,
+    servers::registry::faults,
+    storage::files::faults,
+    storage::permissions::faults,
+    storage::persistence::faults,
+    storage::sharing::faults,
+    storage::space::faults,
+    topics::cleanup::faults,
+    topics::retention::faults,
 ];
 
 type Look = for<'o> fn(&Platform<'o>) -> Vec<Fault<'o>>;
 
 /// Checks of objects without a process.
 const LOOKS: &[Look] = &[
+    auth::acls::of_objects,
+    connect::of_objects,
+    network::client_apps::of_objects,
+    network::closed_ports::of_objects,
+    network::outside::of_objects,
+    network::policies::of_objects,
+    network::selectors::of_objects,
+    operators::cfk::of_objects,
+    operators::strimzi_clusters::of_objects,
+    operators::strimzi_ignored::of_objects,
+    pods::disruption::of_objects,
+    pods::references::of_objects,
+    quorum::size::of_objects,
+    quorum::zookeeper::of_objects,
     topics::of_objects,
-    operators::of_objects,
-    ports::of_objects,
-    selectors::of_objects,
-    connectors::of_objects,
-    pods::autoscalers,
-    acls::of_objects,
-    visitors::of_objects,
-    strimzi::of_objects,
-    confluent::of_objects,
-    policies::of_objects,
-    references::of_objects,
 ];
 
 /// Returns all mistakes in a platform.
@@ -197,6 +188,16 @@ fn warning<'o>(id: &'o Id, rule: &'static str, at: At, sentence: String, fix: im
     Fault { id, program: None, at, mistake: mistake(Severity::Warning, rule, sentence, fix) }
 }
 
+/// Runs a check if it applies.
+fn when<'o>(applies: bool, check: impl FnOnce() -> Option<Fault<'o>>) -> Option<Fault<'o>> {
+    if applies { check() } else { None }
+}
+
+/// Returns the faults that some checks have found.
+fn found<const N: usize>(results: [Option<Fault<'_>>; N]) -> Vec<Fault<'_>> {
+    results.into_iter().flatten().collect()
+}
+
 /// True for a text that a pod, a shell or a person still completes.
 fn is_unknown(text: &str) -> bool {
     text.contains(['{', '$', '<'])
@@ -232,6 +233,34 @@ impl<'o> Process<'o> {
     /// Something else than a property that does harm.
     fn warns(&self, rule: &'static str, at: At, sentence: impl Into<String>, fix: impl Into<String>) -> Fault<'o> {
         self.fault(at, mistake(Severity::Warning, rule, sentence, fix))
+    }
+
+    fn is_container(&self) -> bool {
+        self.origin == Origin::Container
+    }
+
+    /// True for a service of a Compose file.
+    fn is_in_compose(&self) -> bool {
+        !self.pod[SERVICE].is_null()
+    }
+
+    /// True for a workload of Kubernetes, or the resource from which an operator makes one.
+    fn has_pods(&self) -> bool {
+        self.is_in_cluster() || self.origin == Origin::Operator
+    }
+
+    /// True for a container with an image of Confluent or Apache, whose start scripts are known.
+    fn has_known_image(&self) -> bool {
+        self.is_container() && self.vendor != Vendor::Other
+    }
+
+    /// True for a broker or a controller whose listeners and quorum no operator adds.
+    fn is_node(&self) -> bool {
+        self.program == Program::Kafka && self.origin != Origin::Operator
+    }
+
+    fn is_kafka_client(&self) -> bool {
+        !matches!(self.program, Program::Kafka | Program::ZooKeeper)
     }
 
     /// Confluent's images also take the settings of their reporter from variables without `KAFKA_`.

@@ -22,7 +22,7 @@ use std::sync::Arc;
 use kube_verdict::diff::Id;
 use kube_verdict::source::Severity;
 use kube_verdict::verdict::{Examined, Exceptions, Found, Outcome, Status};
-use kube_verdict::yaml::{self, Span, Stream};
+use kube_verdict::yaml::{Node, Reader, Span, Stream, parse_written};
 use kube_verdict::{Finding, Source};
 use serde_json::Value;
 
@@ -70,7 +70,7 @@ pub fn platform<'o>(objects: impl Iterator<Item = (&'o Id, &'o Value)> + Clone) 
 pub fn examine(sources: &[Arc<Source>], exceptions: &Exceptions) -> Vec<Examined> {
     let is_plain = |source: &Source| file::is_plain(&source.name, &source.text);
     let streams: Vec<Stream> =
-        sources.iter().map(|source| if is_plain(source) { Stream::default() } else { yaml::parse(source) }).collect();
+        sources.iter().map(|source| if is_plain(source) { Stream::default() } else { read(source) }).collect();
     let mut parts: Vec<Part> = Vec::new();
     for (source, stream) in sources.iter().zip(&streams) {
         if is_plain(source) {
@@ -110,6 +110,13 @@ pub fn examine(sources: &[Arc<Source>], exceptions: &Exceptions) -> Vec<Examined
         .iter()
         .map(|source| examined(source, outcomes.remove(source.name.as_str()).unwrap_or_default(), exceptions))
         .collect()
+}
+
+/// Reads a YAML file as the program does that it is for.
+fn read(source: &Arc<Source>) -> Stream<'_> {
+    let is_compose = |document: &Node| document.get("kind").is_none() && part::has_services(document);
+    let stream = parse_written(source, Reader::Kubectl);
+    if stream.documents.iter().any(is_compose) { parse_written(source, Reader::Compose) } else { stream }
 }
 
 fn examined(source: &Arc<Source>, mut outcomes: Vec<Outcome>, exceptions: &Exceptions) -> Examined {

@@ -75,9 +75,8 @@ impl<'s, 'n> Part<'s, 'n> {
         let is_object = !kind.is_empty();
         let is_operator = ["kafka.strimzi.io", "platform.confluent.io"].contains(&group.as_str());
         let manifests = if !is_object {
-            let is_compose = node.get("services").is_some_and(|services| services.entries().is_some());
             let config = node.get("config").unwrap_or(node);
-            if is_compose {
+            if has_services(node) {
                 workloads(&node.to_json())
             } else if config.get(connector::CLASS).is_some() {
                 let kind = connector::REQUEST.to_owned();
@@ -131,6 +130,11 @@ impl<'s, 'n> Part<'s, 'n> {
         let outcome = outcome(self.source, self.node, found);
         if is_skipped { Outcome { status: Status::Skipped, ..outcome } } else { outcome }
     }
+}
+
+/// True for a document with the services of a Compose file.
+pub fn has_services(document: &Node) -> bool {
+    document.get("services").is_some_and(|services| services.entries().is_some())
 }
 
 /// Returns the result for an object, or for a whole file.

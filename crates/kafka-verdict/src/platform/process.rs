@@ -394,7 +394,8 @@ fn pairs(text: &str) -> impl Iterator<Item = (String, String)> {
     read(text).into_iter().map(|entry| (entry.name, entry.value))
 }
 
-/// True if a node says where it listens or where its metadata is. Without that, something else adds to its properties.
+/// True if a node says where it listens or where its metadata is, and a client where Kafka is. Without that, something else
+/// adds to its properties.
 fn is_whole(program: Program, properties: &Properties) -> bool {
     const SIGNS: [&str; 5] = [
         "listeners",
@@ -406,7 +407,11 @@ fn is_whole(program: Program, properties: &Properties) -> bool {
     // No node can do without an id and a quorum.
     let is_open = |name: &&str| !properties.contains_key(*name);
     let is_part = !is_open(&"process.roles") && ["node.id", "broker.id"].iter().chain(&SIGNS[2..]).all(is_open);
-    program != Program::Kafka || !is_part && SIGNS.iter().any(|name| properties.contains_key(*name))
+    match program {
+        Program::Kafka => !is_part && SIGNS.iter().any(|name| properties.contains_key(*name)),
+        Program::Client => properties.keys().any(|name| name.ends_with("bootstrap.servers")),
+        _ => true,
+    }
 }
 
 /// True if nothing unknown adds variables: a Secret, a ConfigMap that is elsewhere, or the image itself.

@@ -3,6 +3,7 @@
 mod condition;
 mod row;
 mod settings;
+pub mod units;
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
@@ -12,6 +13,7 @@ use crate::platform::connector::Connector;
 use crate::platform::process::{Process, Program};
 use crate::platform::{Platform, Topic};
 use crate::property::of_broker;
+pub use row::{HARM, MISSING};
 use row::{Table, Wrong};
 use settings::{Lookup, Settings, find, of_process};
 
@@ -152,7 +154,7 @@ pub fn of_connector<'o>(connector: &Connector<'o>, worker: Option<&Process>) -> 
         let settings = Settings { own, prefix, inherited: &inherited, version };
         found.extend(judge_own(SERVERS.rows(|word| word == "Client"), &settings));
     }
-    for (prefix, class) in super::transforms::steps(process) {
+    for (prefix, class) in super::connect::transforms::steps(process) {
         let Some(class) = class.strip_prefix("org.apache.kafka.connect.") else { continue };
         let settings = Settings { own, prefix: &prefix, inherited: &|_| Lookup::Unset, version };
         found.extend(judge(TRANSFORMS.rows(|word| class.contains(word)), &settings));

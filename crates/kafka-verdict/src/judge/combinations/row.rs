@@ -55,7 +55,8 @@ pub fn judge(row: &'static str, settings: &Settings) -> Option<Wrong> {
         return Some(("connector.class".to_owned(), Mistake::warning(MISSING, sentence, "set it".to_owned())));
     };
     if ["order", "below"].contains(&kind) {
-        return order(first, others().next()?, kind == "below", last?, settings);
+        let mut numbers = others();
+        return order((first, numbers.next()?, numbers.next()), kind == "below", last?, settings);
     }
     let found = || first.found(settings);
     let (rule, sentence, fix) = match kind {
@@ -78,24 +79,30 @@ pub fn judge(row: &'static str, settings: &Settings) -> Option<Wrong> {
                 return None;
             }
             let fix = format!("take one of {}", other.replace('|', ", "));
-            ("connector-config", format!("Connect refuses this value of {}", found()), fix)
+            (crate::judge::connect::config::CONFIG, format!("Connect refuses this value of {}", found()), fix)
         }
         _ => return None,
     };
     Some((first.property(settings), Mistake::warning(rule, sentence, fix)))
 }
 
-/// A negative number is no limit.
-fn order(smaller: Condition, greater: Condition, is_strict: bool, effect: &str, settings: &Settings) -> Option<Wrong> {
-    let place = [smaller, greater].into_iter().find(|one| matches!(settings.get(one.name), Lookup::Set(..)))?;
-    let (own, other) = (smaller.number(settings)?, greater.number(settings)?);
+/// A negative number is no limit. With a `factor`, the product of it and `smaller` counts.
+fn order(
+    (smaller, greater, factor): (Condition, Condition, Option<Condition>),
+    is_strict: bool,
+    effect: &str,
+    settings: &Settings,
+) -> Option<Wrong> {
+    let mut numbers = [smaller, greater].into_iter().chain(factor);
+    let place = numbers.find(|number| matches!(settings.get(number.name), Lookup::Set(..)))?;
+    let times = factor.map_or(Some(1), |factor| factor.number(settings))?;
+    let (own, other) = (smaller.number(settings)?.saturating_mul(times), greater.number(settings)?);
     (other >= 0 && (own > other || is_strict && own == other)).then(|| {
         let (smaller, greater) = (smaller.property(settings), greater.property(settings));
-        let sentence = format!("`{smaller}` is {own}, and `{greater}` only {other}: {effect}");
-        (
-            place.property(settings),
-            Mistake::warning(ORDER, sentence, format!("raise `{greater}`, or lower `{smaller}`")),
-        )
+        let times = factor.map(|factor| format!(" times `{}`", factor.property(settings))).unwrap_or_default();
+        let sentence = format!("`{smaller}`{times} is {own}, and `{greater}` only {other}: {effect}");
+        let fix = format!("raise `{greater}`, or lower `{smaller}`");
+        (place.property(settings), Mistake::warning(ORDER, sentence, fix))
     })
 }
 

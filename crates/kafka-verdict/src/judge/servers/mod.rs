@@ -1,0 +1,4 @@
+//! Schema Registry and ksqlDB.
+
+pub mod ksql;
+pub mod registry;
