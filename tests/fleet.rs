@@ -167,3 +167,28 @@ fn a_warning_about_what_lies_under_all_is_given_once() {
     let run = folder.run(&["render", "-f", "base.yaml", "--fleet", "fleet", "--output-dir", "out"]);
     assert_eq!((run.code, run.stderr.matches("warning[even-quorum]").count()), (0, 1), "{}", run.stderr);
 }
+
+#[test]
+fn platforms_on_one_external_kafka_do_not_share_a_registry_unnoticed() {
+    let base = "name: shop\nkafka: { enabled: false }\nconnect: { enabled: false }\nksql: { enabled: false }\n\
+                external: { kafka: { bootstrap: 'kafka.example.com:9092' } }\n";
+    let platform = |namespace: &str, group: &str| {
+        format!("namespace: {namespace}\nschemaRegistry: {{ config: {{ kafkastore.topic: _{namespace}, {group} }} }}\n")
+    };
+    let messages = |of_dev: &str, of_qa: &str| {
+        let (dev, qa) = (platform("dev", of_dev), platform("qa", of_qa));
+        let folder = Folder::with(&[("base.yaml", base), ("fleet/dev.yaml", &dev), ("fleet/qa.yaml", &qa)]);
+        let run = folder.run(&["render", "-f", "base.yaml", "--fleet", "fleet", "--output-dir", "out"]);
+        assert_eq!(run.code, 0, "{}", run.stderr);
+        (run.stderr, folder.run(&["lint", "out"]).stdout)
+    };
+    let (rendered, linted) = messages("", "");
+    for words in ["`schema.registry.group.id: shop-schema-registry`", "both have `schema.registry.group.id=shop-"] {
+        assert!(rendered.contains(words), "{rendered}");
+    }
+    assert!(linted.contains("warning[registry-group]"), "{linted}");
+    let (rendered, _) = messages("schema.registry.group.id: a", "schema.registry.group.id: a");
+    assert!(rendered.contains("warning[shared-id]"), "{rendered}");
+    let (rendered, linted) = messages("schema.registry.group.id: a", "schema.registry.group.id: b");
+    assert!(!rendered.contains("warning") && linted.is_empty(), "{rendered}{linted}");
+}

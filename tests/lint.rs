@@ -2,7 +2,10 @@
 
 use std::fs;
 
+use serde_json::json;
+
 use crate::support::binary::{Folder, project};
+use crate::support::platform::Objects;
 
 #[test]
 fn profiles_of_cpgen_have_no_findings() {
@@ -195,4 +198,75 @@ fn fixes_keep_the_login_and_the_encryption() {
         let run = Folder::new().feed(&["lint", "-f", "-"], values.as_bytes());
         assert!(run.stdout.contains(fix), "{}", run.stdout);
     }
+}
+
+/// Returns the exit code and the messages of `render`.
+fn rendering(values: &str) -> (i32, String) {
+    let run = Folder::new().feed(&["render", "-f", "-"], values.as_bytes());
+    (run.code, run.stderr)
+}
+
+#[test]
+fn what_cannot_start_gets_a_finding() {
+    for (values, rule) in [
+        ("kafka: { config: { metric.reporters: com.example.Reporter } }", "missing-class"),
+        ("security: { mode: strict }\nkafka: { config: { metric.reporters: com.example.Reporter } }", "missing-class"),
+        ("images: { registry: mirror.example.com }\nkraft: { config: { metric.reporters: a.b.C } }", "missing-class"),
+        ("kafka: { config: { replica.selector.class: com.example.Selector } }", "missing-class"),
+        ("kafka: { config: { create.topic.policy.class.name: com.example.Policy } }", "missing-class"),
+        ("kafka: { image: { repository: apache/kafka, tag: 4.0.0 } }", "foreign-image"),
+        ("connect: { image: { repository: debezium/connect, tag: '3.0' } }", "foreign-image"),
+    ] {
+        let (code, messages) = rendering(values);
+        assert!(code == 0 && messages.contains(&format!("warning[{rule}]")), "{values}\n{messages}");
+    }
+    let own_image = "kafka: { image: { repository: shop/kafka }, config: { metric.reporters: com.example.Reporter } }";
+    assert_eq!(rendering(own_image), (0, String::new()));
+}
+
+#[test]
+fn a_broker_that_recovers_for_a_day_is_not_killed() {
+    let objects = Objects::of(&json!({ "name": "cp", "kafka": { "storage": { "disk0": { "size": "8Ti" } } } }));
+    let probe = &objects.pod("cp-kafka")["containers"][0]["startupProbe"];
+    assert!(probe["periodSeconds"].as_u64().unwrap() * probe["failureThreshold"].as_u64().unwrap() > 86_400, "{probe}");
+}
+
+#[test]
+fn messages_about_hosts_name_the_cause() {
+    let exposed = |listener: &str, more: &str| {
+        rendering(&format!("kafka: {{ listeners: {{ outside: {{ {listener} }} }}, {more} }}"))
+    };
+    let brokers = |count: u32| {
+        let broker = |id| format!("{id}: {{ advertise: {{ outside: {{ host: 192.0.2.{id} }} }} }}");
+        format!("brokers: {{ {} }}", (0..count).map(broker).collect::<Vec<_>>().join(", "))
+    };
+    let (code, messages) = exposed("expose: { loadBalancer: {} }", &brokers(3));
+    assert_eq!(code, 0, "{messages}");
+    assert!(exposed("expose: { loadBalancer: {} }", &brokers(2)).1.contains("error[no-host]"));
+    let (_, messages) = exposed("tls: { secret: a }, expose: { ingress: { host: 'b{id}.example.com' } }", "");
+    assert!(messages.contains("ssl-passthrough"), "{messages}");
+    let long = format!("tls: {{ secret: a }}, expose: {{ route: {{ host: '{}{{id}}.example.com' }} }}", "b".repeat(63));
+    assert!(exposed(&long, "").1.contains("one of its labels has 64 characters"));
+}
+
+#[test]
+fn no_break_spaces_give_one_error_that_names_them() {
+    let manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n__name: a\n__labels: {}\ndata:\n__a: b\n";
+    for (command, text) in [(&["validate"][..], manifest), (&["render", "-f"], "kafka:\n__replicas: 3\n__heap: 1Gi\n")]
+    {
+        let folder = Folder::with(&[("a.yaml", &text.replace('_', "\u{a0}"))]);
+        let run = folder.run(&[command, &["a.yaml"]].concat());
+        let said = run.stdout + &run.stderr;
+        assert!(said.matches("error[").count() == 1 && said.contains("no-break spaces (U+00A0)"), "{said}");
+    }
+    let in_text = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\ndata:\n  a: |\n    \u{a0}b: c\n";
+    assert_eq!(Folder::new().feed(&["validate", "-"], in_text.as_bytes()).code, 0);
+}
+
+#[test]
+fn old_kinds_of_openshift_are_named_and_can_be_skipped() {
+    let folder = Folder::with(&[("a.yaml", "apiVersion: v1\nkind: Template\nmetadata: { name: a }\nobjects: []\n")]);
+    let run = folder.run(&["validate", "a.yaml"]);
+    assert!(run.code == 1 && run.stdout.contains("template.openshift.io/v1"), "{}", run.stdout);
+    assert_eq!(folder.run(&["validate", "--ignore-missing-schemas", "a.yaml"]).code, 0);
 }

@@ -35,7 +35,7 @@ fn run(example: &str) -> Option<Run> {
 }
 
 /// Advice that many good examples do not follow, to stay short.
-const ADVICE: [&str; 7] = [
+const ADVICE: [&str; 8] = [
     "open-controllers",
     "open-listener",
     "open-interface",
@@ -43,6 +43,7 @@ const ADVICE: [&str; 7] = [
     "missing-plugin",
     "missing-topic",
     "openshift-user",
+    "shared-id",
 ];
 
 /// Returns the names of the rules in the messages of a run, and in the risks that `cpgen diff` names, without the

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use cpgen::model::component::COMPONENTS;
 use serde_json::{Value, json};
 
 use crate::support::binary::Folder;
@@ -56,6 +57,67 @@ fn strict_leaves_no_listener_open_and_nobody_anonymous() {
             assert!(objects.pod(&name).to_string().contains(&format!("orders-logins/{component}/")), "{name}");
             assert!(!objects.get("NetworkPolicy", &name).is_null());
         }
+    }
+}
+
+/// True if the properties of a process give one of its ports TLS and a login.
+fn asks_for_login(properties: &BTreeMap<String, String>, port: &Value) -> bool {
+    let lists = properties.iter().filter(|(name, _)| name.ends_with("listeners")).map(|(_, list)| list);
+    let listener = lists.flat_map(|list| list.split(',')).find(|listener| listener.ends_with(&format!(":{port}")));
+    match listener.and_then(|listener| listener.split_once("://")) {
+        Some(("https", _)) => properties.values().any(|value| value == "BASIC" || value.contains(".BasicAuth")),
+        Some((name, _)) => properties.get("listener.security.protocol.map").is_some_and(|protocols| {
+            let client_auth = properties.get(&format!("listener.name.{}.ssl.client.auth", name.to_lowercase()));
+            protocols.contains(&format!("{name}:SASL_SSL")) || client_auth.is_some_and(|value| value == "required")
+        }),
+        None => false,
+    }
+}
+
+/// The test switches on every section that can be off, so it also covers a component that is added later.
+#[test]
+fn strict_secures_every_rendered_port() {
+    let defaults: Value = serde_yaml::from_str(&cpgen(&["show", "values"], "").text).unwrap();
+    let mut all = json!({ "monitoring": { "lag": { "enabled": true } } });
+    for component in COMPONENTS.iter().filter(|component| defaults[component.key]["enabled"].is_boolean()) {
+        all[component.key]["enabled"] = true.into();
+        if component.has_clusters {
+            all[component.key]["clusters"] = json!({ "second": {} });
+        }
+    }
+    let platforms = [
+        json!({ "edition": "enterprise" }),
+        json!({ "edition": "enterprise", "version": "7.9.2", "metadata": "zookeeper" }),
+    ];
+    for platform in platforms {
+        let objects = Objects::of(&strict(merged(&all, &json!({ "platform": platform }))));
+        let (mut open, mut secured) = (Vec::new(), 0);
+        for workload in objects.workloads() {
+            let name = workload["metadata"]["name"].as_str().unwrap();
+            let files = objects.get("ConfigMap", &format!("{name}-config"))["data"].as_object().into_iter().flatten();
+            let files = files.filter(|(file, _)| file.ends_with(".properties") && *file != "pod.properties");
+            let properties = files.flat_map(|(_, text)| entries(text.as_str().unwrap())).collect();
+            let is_closed = |port: &Value| {
+                let lacks_it = |ports: &Vec<Value>| ports.iter().all(|allowed| allowed["port"] != *port);
+                let keeps_out =
+                    |rule: &Value| rule["from"].is_array() || rule["ports"].as_array().is_some_and(lacks_it);
+                let rules = objects.get("NetworkPolicy", name)["spec"]["ingress"].as_array();
+                rules.is_some_and(|rules| rules.iter().all(keeps_out))
+            };
+            let containers = objects.pod(name)["containers"].as_array().unwrap();
+            let ports = containers.iter().filter_map(|container| container["ports"].as_array()).flatten();
+            // docs/security.md says that metrics stay open.
+            for port in ports.filter(|port| port["name"] != "metrics") {
+                match asks_for_login(&properties, &port["containerPort"]) || is_closed(&port["containerPort"]) {
+                    true => secured += 1,
+                    false => open.push(format!("{name} {}", port["name"])),
+                }
+            }
+        }
+        assert!(
+            open.is_empty() && secured > 12,
+            "{platform}: {secured} ports are secured, and these are open: {open:?}"
+        );
     }
 }
 

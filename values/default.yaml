@@ -793,7 +793,7 @@ kafka:
       # Seconds after which an unanswered probe counts as failed.
       timeoutSeconds: 2
       # Number of failed probes in a row until Kubernetes acts.
-      failureThreshold: 900
+      failureThreshold: 302400
       # The check itself, as in a container: `{ httpGet: { path: /, port: 8080 } }`. Unset: cpgen's own check.
       handler: null
     # Can the pod serve clients? A rolling update continues only when it can.

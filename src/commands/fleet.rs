@@ -31,7 +31,7 @@ pub fn run(args: &Render, folder: &Path, templates: &Templates, output: &mut Out
     let spool = Spool::new(target)?;
     let render = |(name, file): (&String, &PathBuf)| {
         let one = prepare(args, name, file, templates, &exceptions)?;
-        Ok((one.identity, cluster_id(&one.checked), spool.add(&one.checked)?, one.findings))
+        Ok((one.identity, cluster_id(&one.checked), external_ids(&one.checked), spool.add(&one.checked)?, one.findings))
     };
     let rendered: Vec<Result<_, Failure>> = files.par_iter().map(render).collect();
     // Collect all findings, so that a problem in the shared files is reported once.
@@ -39,11 +39,16 @@ pub fn run(args: &Render, folder: &Path, templates: &Templates, output: &mut Out
     // Each subfolder is an environment, which may be a cluster of its own.
     let mut first: HashMap<(Option<&Path>, Identity), &Path> = HashMap::new();
     let mut first_with_id: HashMap<String, &Path> = HashMap::new();
+    let mut first_on_kafka: HashMap<ExternalId, &Path> = HashMap::new();
     let mut platforms = BTreeMap::new();
     for ((name, file), result) in files.iter().zip(rendered) {
         match result {
-            Ok((identity, cluster_id, spooled, more)) => {
+            Ok((identity, cluster_id, ids, spooled, more)) => {
                 findings.extend(more);
+                for id in ids {
+                    let other = *first_on_kafka.entry(id.clone()).or_insert(file);
+                    findings.extend((other != file).then(|| shared_id(&id, file, other)));
+                }
                 let identity = (file.parent(), identity);
                 if let Some(other) = first.get(&identity) {
                     findings.push(same_platform(&identity.1, file, other));
@@ -172,4 +177,48 @@ fn same_cluster_id(id: &str, file: &Path, other: &Path) -> Finding {
     let fix =
         "give an environment that has no data yet a `kraft.clusterId` of its own; never change the id of one that runs";
     Finding::warning("same-cluster-id", file.to_string(), sentence, fix)
+}
+
+/// A name under which a server keeps its state in an external Kafka.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct ExternalId {
+    /// The first of the bootstrap addresses in alphabetical order.
+    kafka: String,
+    property: &'static str,
+    value: String,
+}
+
+/// Returns the groups, topics and service ids that the servers of a platform have in an external Kafka.
+fn external_ids(checked: &crate::check::Checked) -> Vec<ExternalId> {
+    const IDS: [(&str, &str, Option<&str>); 5] = [
+        ("schema-registry.properties", "schema.registry.group.id", None),
+        ("schema-registry.properties", "kafkastore.topic", Some("_schemas")),
+        ("connect-distributed.properties", "group.id", None),
+        ("connect-distributed.properties", "config.storage.topic", None),
+        ("ksql-server.properties", "ksql.service.id", None),
+    ];
+    let files =
+        |name: &'static str| checked.objects().iter().filter_map(move |object| object.value["data"][name].as_str());
+    if files("server.properties").next().is_some() {
+        return Vec::new();
+    }
+    let id = |text: &str, property: &'static str, default: Option<&str>| {
+        let entries = kafka_verdict::properties::read(text);
+        let get = |name: &str| entries.iter().find(|entry| entry.name == name).map(|entry| entry.value.as_str());
+        let addresses = get("kafkastore.bootstrap.servers").or(get("bootstrap.servers"))?.split(',');
+        // A name without a dot is another Kafka in each namespace.
+        let kafka =
+            addresses.filter_map(|address| address.rsplit('/').next()).filter(|host| host.contains('.')).min()?;
+        Some(ExternalId { kafka: kafka.trim().to_owned(), property, value: get(property).or(default)?.to_owned() })
+    };
+    let of_files = |(file, property, default)| files(file).filter_map(move |text| id(text, property, default));
+    IDS.into_iter().flat_map(of_files).collect()
+}
+
+fn shared_id(ExternalId { kafka, property, value }: &ExternalId, file: &Path, other: &Path) -> Finding {
+    let (file, other) = (file.display(), other.display());
+    let sentence =
+        format!("`{other}` and `{file}` both have `{property}={value}` on {kafka}, so their servers share state");
+    let fix = "give the platform that has no data yet a name of its own; never change that of one that runs";
+    Finding::warning("shared-id", file.to_string(), sentence, fix)
 }

@@ -128,7 +128,7 @@ spec:
             port: 9092
           periodSeconds: 2
           timeoutSeconds: 2
-          failureThreshold: 900
+          failureThreshold: 302400
         readinessProbe:
           exec:
             command:

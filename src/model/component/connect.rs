@@ -9,10 +9,12 @@ use super::derived::{
     refuse_derived, refuse_state, wait_env,
 };
 use super::{Component, License};
+use crate::model::Values;
 use crate::model::mirror::equip_workers;
 use crate::model::part::expose::Expose;
 use crate::model::part::format::{Replicas, Seconds};
 use crate::model::part::http::{HttpLogins, HttpTls};
+use crate::model::part::interface::Interface;
 use crate::model::part::logging::{Level, Logging};
 use crate::model::part::plugin::Plugin;
 use crate::model::part::resources::{HeapRule, Resources};
@@ -71,8 +73,18 @@ pub const COMPONENT: Component = Component {
     chart_ports: &[("rest", "kafka-connect")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-mirror configmap-program deployment \
                        horizontalpodautoscaler ingress networkpolicy poddisruptionbudget service service-external service-headless serviceaccount",
+    interfaces: Some(interfaces),
     resolve,
 };
+
+/// Returns the HTTP interfaces of the enabled clusters.
+fn interfaces(values: &Values) -> Vec<Interface<'_>> {
+    let main = &values.connect;
+    let serving = clusters(main, &main.clusters).into_iter().filter(|(_, own)| main.enabled && own.enabled);
+    serving
+        .map(|(cluster, own)| Interface::new(COMPONENT.key, cluster, &own.tls, false).with_logins(&own.authentication))
+        .collect()
+}
 
 /// The REST port.
 pub const PORT: u32 = 8083;

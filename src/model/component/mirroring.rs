@@ -27,6 +27,7 @@ pub const COMPONENT: Component = Component {
     chart_name: "cp-mirroring",
     chart_ports: &[],
     shared_templates: "configmap configmap-agent configmap-program deployment job service serviceaccount",
+    interfaces: None,
     resolve,
 };
 

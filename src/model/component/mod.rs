@@ -32,3 +32,8 @@ pub const COMPONENTS: &[Component] = &[
     monitoring::COMPONENT,
     mirroring::COMPONENT,
 ];
+
+/// Returns the components with an HTTP interface. They are the clients of Kafka that keep running.
+pub(crate) fn servers() -> impl Iterator<Item = &'static Component> {
+    COMPONENTS.iter().filter(|component| component.interfaces.is_some())
+}

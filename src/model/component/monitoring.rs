@@ -156,6 +156,7 @@ pub const COMPONENT: Component = Component {
     chart_name: "cp-monitoring",
     chart_ports: &[],
     shared_templates: "configmap configmap-agent configmap-dashboard configmap-program deployment service serviceaccount",
+    interfaces: None,
     resolve,
 };
 

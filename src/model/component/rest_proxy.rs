@@ -5,13 +5,15 @@ use kube_verdict::source::Findings;
 
 use super::derived::{RestServer, autoscale};
 use super::{Component, License};
+use crate::model::Values;
 use crate::model::part::expose::Expose;
 use crate::model::part::format::Replicas;
 use crate::model::part::http::{HttpTls, HttpUsers};
+use crate::model::part::interface::Interface;
 use crate::model::part::resources::Resources;
 use crate::model::part::settings::component;
 use crate::model::part::workload::{Autoscaling, Workload};
-use crate::model::resolved::{Context, Files, HttpSecurity, Instance, Kafka, Properties};
+use crate::model::resolved::{Context, Files, HttpSecurity, Instance, Kafka, Properties, reloads_users};
 
 component! {
     /// REST Proxy.
@@ -45,8 +47,17 @@ pub const COMPONENT: Component = Component {
     chart_ports: &[("rest", "rest-proxy")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live deployment horizontalpodautoscaler ingress \
                        networkpolicy poddisruptionbudget service service-external serviceaccount",
+    interfaces: Some(interfaces),
     resolve,
 };
+
+/// Returns its HTTP interface, if it is enabled.
+fn interfaces(values: &Values) -> Vec<Interface<'_>> {
+    let own = &values.rest_proxy;
+    let reloads = reloads_users(own.version.as_ref().unwrap_or(&values.platform.version));
+    let interface = Interface::new(COMPONENT.key, None, &own.tls, reloads).with_users(&own.authentication);
+    own.enabled.then_some(interface).into_iter().collect()
+}
 
 const PORT: u32 = 8082;
 

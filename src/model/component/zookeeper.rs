@@ -69,6 +69,7 @@ pub const COMPONENT: Component = Component {
     chart_ports: &[("peer", "server"), ("election", "leader-election")],
     shared_templates: "configmap configmap-exporter configmap-live networkpolicy poddisruptionbudget service \
                        service-headless serviceaccount statefulset",
+    interfaces: None,
     resolve,
 };
 

@@ -125,6 +125,23 @@ pub fn is_host(text: &str) -> bool {
     text.len() <= 253 && text.strip_suffix('.').unwrap_or(text).split('.').all(label)
 }
 
+/// Returns why a text is no host, and the fix. `form` says how to write one, if the cause is not its length.
+pub(crate) fn host_mistake(written: &str, host: &str, form: &str) -> Option<(String, String)> {
+    let longest_label = host.split('.').map(str::len).max().unwrap_or(0);
+    let has_only_labels = host.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+    let (cause, fix) = match (longest_label, host.len()) {
+        _ if is_host(host) => return None,
+        (length @ 64.., _) if has_only_labels => {
+            (format!(": one of its labels has {length} characters"), "shorten it: DNS allows 63 between two dots")
+        }
+        (_, length @ 254..) if has_only_labels => {
+            (format!(": it has {length} characters"), "shorten it: DNS allows 253")
+        }
+        _ => (String::new(), form),
+    };
+    Some((format!("`{}` is not a host that clients can dial{cause}", excerpt(written)), fix.to_owned()))
+}
+
 /// True if `text` is `host:port`.
 pub fn is_address(text: &str) -> bool {
     text.rsplit_once(':').is_some_and(|(host, number)| is_host(host) && port(number).is_ok())

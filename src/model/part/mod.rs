@@ -7,6 +7,7 @@ pub mod file;
 pub mod format;
 pub mod http;
 pub mod image;
+pub(crate) mod interface;
 pub mod listener;
 pub mod logging;
 pub mod oauth;

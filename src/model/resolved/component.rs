@@ -2,6 +2,8 @@ use kafka_verdict::property::Server;
 use kube_verdict::source::Findings;
 
 use super::{Context, Instance};
+use crate::model::Values;
+use crate::model::part::interface::Interface;
 
 /// A component as the rest of cpgen sees it. Every fact about a single component is declared here, so that the compiler
 /// asks for it when a component is added.
@@ -28,6 +30,9 @@ pub struct Component {
     pub chart_ports: &'static [(&'static str, &'static str)],
     /// Its templates that are those of `templates/part/`, without `.yaml`. `configmap-live` is `part/configmap.yaml`.
     pub shared_templates: &'static str,
+    /// Returns the HTTP interfaces that it has with these values. `None` if it is no server with such an interface. Strict
+    /// mode, `cpgen secrets` and plans take the servers from here.
+    pub(crate) interfaces: Option<fn(&Values) -> Vec<Interface<'_>>>,
     /// Returns the instances of the component: none if it is disabled, else one, and one more for each entry of
     /// `clusters`.
     pub resolve: fn(&Context, &mut Findings) -> Vec<Instance>,

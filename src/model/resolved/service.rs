@@ -1,10 +1,10 @@
 use indexmap::IndexMap;
-use kube_verdict::source::{Findings, excerpt};
+use kube_verdict::source::Findings;
 use serde_json::{Map, Value, json};
 
 use super::{Audience, Context, Endpoint, Instance, NamedPort, TemplateObject, naming};
 use crate::model::part::expose::{Expose, HttpIngress};
-use crate::model::part::format::is_host;
+use crate::model::part::format::host_mistake;
 
 /// Returns the fields of a Service for its template. Null fields are not written.
 pub fn fields(kind: &str, selector: &IndexMap<String, String>, ports: Vec<Value>) -> Map<String, Value> {
@@ -66,9 +66,10 @@ pub fn expose(
             ("NodePort", node_port.annotations.clone(), format!("{scheme}://<node>:{port}"), Map::new())
         }
         (None, Some(balancer)) => {
-            if !balancer.host.is_empty() && !is_host(&balancer.host) {
-                let sentence = format!("`{}` is not a host that clients can dial", excerpt(&balancer.host));
-                let fix = "write a DNS name or an IP address (IPv6 in brackets), without scheme and port";
+            let form = "write a DNS name or an IP address (IPv6 in brackets), without scheme and port";
+            if let Some((sentence, fix)) =
+                host_mistake(&balancer.host, &balancer.host, form).filter(|_| !balancer.host.is_empty())
+            {
                 context.error(findings, "bad-host", &[&path[..], &["loadBalancer", "host"]].concat(), sentence, fix);
             }
             let outer = balancer.port.map_or(inner.port, |p| p.0);

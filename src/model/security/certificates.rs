@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use indexmap::IndexMap;
 use kube_verdict::source::Findings;
 
+use crate::model::component::servers;
 use crate::model::part::listener::Listener;
 use crate::model::part::tls::{ClientAuth, ListenerTls};
 use crate::model::resolved::{Audience, Context, Endpoint, Instance, Pool, is_subject};
@@ -29,9 +30,8 @@ pub(crate) struct Certificate {
     pub generation: Option<u32>,
 }
 
-/// What a certificate with a default name can be for.
-const PURPOSES: [&str; 8] =
-    ["node", "kafka", "client", "schema-registry", "connect", "rest-proxy", "ksql", "control-center"];
+/// What a certificate with a default name can be for, beside the HTTP interface of a server.
+const PURPOSES: [&str; 3] = ["node", "kafka", "client"];
 
 /// Returns a name with the ending of a generation. The first one has none.
 fn of_generation(name: &str, generation: u32) -> String {
@@ -46,7 +46,8 @@ pub(super) fn secret_name(platform: &str, purpose: &str, generation: u32) -> Str
 /// Returns the generation in a default name.
 fn generation(platform: &str, secret: &str) -> Option<u32> {
     let generation = secret.rsplit('-').next()?.parse().unwrap_or(1);
-    PURPOSES.iter().any(|purpose| secret_name(platform, purpose, generation) == secret).then_some(generation)
+    let mut purposes = PURPOSES.into_iter().chain(servers().map(|server| server.name));
+    purposes.any(|purpose| secret_name(platform, purpose, generation) == secret).then_some(generation)
 }
 
 impl Certificate {

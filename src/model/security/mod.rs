@@ -10,12 +10,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Values;
-use super::component::COMPONENTS;
-use super::component::{clusters, ksql};
+use super::component::{Component, servers};
 use super::part::format::{Count, SecretName};
-use super::part::http::HttpTls;
-use super::part::version::PlatformVersion;
-use super::resolved::reloads_users;
+pub(crate) use super::part::interface::Interface;
 pub(crate) use cert_manager::objects as cert_manager;
 pub(crate) use certificates::{Authority, Certificate, certificates};
 pub(crate) use check::check;
@@ -91,60 +88,14 @@ pub(crate) fn component_user(values: &Values, component: &str) -> String {
     format!("{}-{component}", values.name.0)
 }
 
-/// An HTTP interface that is deployed.
-pub(crate) struct Interface<'a> {
-    /// Its section in the values.
-    pub path: Vec<&'a str>,
-    pub tls: Option<&'a HttpTls>,
-    /// The Secret with its users, their key, and the key of the platform's own login.
-    pub users: Option<(&'a str, &'a str, Option<&'a str>)>,
-}
-
 /// Returns the HTTP interfaces of a platform.
 pub(crate) fn interfaces(values: &Values) -> Vec<Interface<'_>> {
-    use super::part::http::{HttpLogins, HttpUsers};
-    fn logins(own: &HttpLogins) -> (&str, &str, Option<&str>) {
-        (&own.secret, &own.users, Some(&own.clients))
-    }
-    fn users(own: &HttpUsers) -> (&str, &str, Option<&str>) {
-        (&own.secret, &own.users, own.clients.as_deref())
-    }
-    let mut all = Vec::new();
-    let mut add = |key, cluster: Option<_>, is_enabled: bool, tls, users| {
-        let path = [key].into_iter().chain(cluster.into_iter().flat_map(|name| ["clusters", name])).collect();
-        all.extend(is_enabled.then_some(Interface { path, tls, users }));
-    };
-    let Values { schema_registry: registry, connect, rest_proxy: proxy, ksql, control_center: center, .. } = values;
-    add("schemaRegistry", None, registry.enabled, registry.tls.as_ref(), registry.authentication.as_ref().map(logins));
-    for (cluster, own) in clusters(connect, &connect.clusters) {
-        add(
-            "connect",
-            cluster,
-            connect.enabled && own.enabled,
-            own.tls.as_ref(),
-            own.authentication.as_ref().map(logins),
-        );
-    }
-    add("restProxy", None, proxy.enabled, proxy.tls.as_ref(), proxy.authentication.as_ref().map(users));
-    for (cluster, own) in clusters(ksql, &ksql.clusters) {
-        let serves = ksql.enabled && own.enabled && own.mode == ksql::Mode::Interactive;
-        add("ksql", cluster, serves, own.tls.as_ref(), own.authentication.as_ref().map(users));
-    }
-    add("controlCenter", None, center.enabled, center.tls.as_ref(), center.authentication.as_ref().map(users));
-    all
+    servers().filter_map(|server| server.interfaces).flat_map(|interfaces| interfaces(values)).collect()
 }
 
-/// Returns the components with HTTP users that may read them only at their start. ksqlDB reads them for each login.
+/// Returns the components with HTTP users that may read them only at their start.
 pub(crate) fn reading_users_once(values: &Values) -> Vec<&'static str> {
-    let reloads = |own: &Option<PlatformVersion>| reloads_users(own.as_ref().unwrap_or(&values.platform.version));
-    let component = |interface: &Interface| match interface.path[0] {
-        "ksql" => None,
-        "schemaRegistry" if reloads(&values.schema_registry.version) => None,
-        "restProxy" if reloads(&values.rest_proxy.version) => None,
-        key => Some(COMPONENTS.iter().find(|component| component.key == key)?.name),
-    };
-    let mut all: Vec<_> =
-        interfaces(values).iter().filter(|interface| interface.users.is_some()).filter_map(component).collect();
-    all.dedup();
-    all
+    let reads_once = |interface: &Interface| interface.users.is_some() && !interface.reloads_users;
+    let has_any = |server: &&Component| server.interfaces.is_some_and(|all| all(values).iter().any(reads_once));
+    servers().filter(has_any).map(|server| server.name).collect()
 }

@@ -4,11 +4,8 @@ use kube_verdict::source::Place;
 use serde_json::{Value, json};
 
 use super::certificates::secret_name;
-use crate::model::component::COMPONENTS;
+use crate::model::component::servers;
 use crate::values::{Entry, Node, Tree, from_value};
-
-/// The sections with an HTTP interface.
-const INTERFACES: [&str; 5] = ["schemaRegistry", "connect", "restProxy", "ksql", "controlCenter"];
 
 /// The listener of controllers. It is not the default one, so that a running quorum can have both for a while.
 const QUORUM: (&str, u32) = ("quorum", 9090);
@@ -29,7 +26,7 @@ pub(crate) fn fill(tree: &mut Tree) {
         filler.controllers();
         filler.brokers();
     }
-    for component in COMPONENTS.iter().filter(|component| INTERFACES.contains(&component.key)) {
+    for component in servers() {
         filler.interface(&[component.key], component.name);
         for cluster in keys(filler.tree, &[component.key, "clusters"]) {
             filler.interface(&[component.key, "clusters", &cluster], component.name);

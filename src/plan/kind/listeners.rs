@@ -4,7 +4,7 @@
 use kube_verdict::diff::Risk;
 use kube_verdict::source::Findings;
 
-use super::{CLIENTS, authorization};
+use super::authorization;
 use crate::model::Values;
 use crate::model::part::listener::Listener;
 use crate::model::part::sasl::{Logins, Mechanism};
@@ -186,7 +186,7 @@ fn switch(
     let new = &target.values.kafka;
     next.set(&["kafka", "interBrokerListener"], chosen(&new.inter_broker_listener));
     next.set(&["kafka", "clientListener"], chosen(&new.client_listener));
-    for section in CLIENTS.into_iter().chain(["provisioning"]).flat_map(|key| now.side.sections(key)) {
+    for section in super::clients().flat_map(|key| now.side.sections(key)) {
         for setting in ["config", "configFromSecrets", "volumes"].into_iter().filter(|_| target.side.has(&section)) {
             next.take(&below(&section, &[setting]), &target.side);
         }

@@ -16,9 +16,12 @@ pub mod upgrade;
 use std::ops::Range;
 
 use super::draft::State;
+use crate::model::component::{provisioning, servers};
 
-/// The sections of the components that are clients of Kafka.
-const CLIENTS: [&str; 5] = ["schemaRegistry", "connect", "restProxy", "ksql", "controlCenter"];
+/// Returns the sections of the components that are clients of Kafka, and last that of the Job.
+fn clients() -> impl Iterator<Item = &'static str> {
+    servers().chain([&provisioning::COMPONENT]).map(|component| component.key)
+}
 
 /// Returns the names of the PVCs that some pods of a StatefulSet have.
 fn claims(state: &State, stateful_set: &str, ordinals: Range<u32>) -> Vec<String> {

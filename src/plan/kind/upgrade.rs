@@ -2,7 +2,6 @@
 
 use kube_verdict::source::Findings;
 
-use super::CLIENTS;
 use crate::model::Metadata;
 use crate::model::component::kraft::MetadataVersion;
 use crate::model::part::version::{BRIDGE, PlatformVersion};
@@ -130,7 +129,7 @@ fn clients(draft: &mut Draft) -> Result<(), Findings> {
     next.take(&["platform", "version"], &target.side);
     let version = &target.values.platform.version.0;
     let mut about = format!("The other components get version {version}.");
-    for key in CLIENTS.into_iter().chain(["provisioning"]) {
+    for key in super::clients() {
         follow(key, &now, &target, &mut next);
         for section in now.side.sections(key).into_iter().filter(|section| target.side.has(section)) {
             let path = below(&section, &["version"]);

@@ -15,6 +15,8 @@ use super::derived::{
     wait_env,
 };
 use super::{Component, License};
+use crate::model::Values;
+use crate::model::part::interface::Interface;
 use crate::model::part::resources::HeapRule;
 use crate::model::part::version::{PlatformVersion, minor};
 use crate::model::part::workload::Rollout;
@@ -37,8 +39,16 @@ pub const COMPONENT: Component = Component {
     chart_ports: &[("http", "cc-http")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-monitoring deployment ingress \
                        networkpolicy service service-external service-headless serviceaccount statefulset",
+    interfaces: Some(interfaces),
     resolve,
 };
+
+/// Returns its HTTP interface, if it is enabled.
+fn interfaces(values: &Values) -> Vec<Interface<'_>> {
+    let own = &values.control_center;
+    let interface = Interface::new(COMPONENT.key, None, &own.tls, false).with_users(&own.authentication);
+    own.enabled.then_some(interface).into_iter().collect()
+}
 
 const PORT: u32 = 9021;
 

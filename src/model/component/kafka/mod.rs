@@ -44,6 +44,7 @@ pub const COMPONENT: Component = Component {
     chart_ports: &[("plaintext", "broker"), ("external", "external-broker")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live ingress networkpolicy poddisruptionbudget service \
                        service-broker service-headless serviceaccount statefulset",
+    interfaces: None,
     resolve,
 };
 

@@ -7,7 +7,7 @@ use super::advertise::Listeners;
 use super::node_ports::check_node_ports;
 use super::passthrough::{self, Routed};
 use super::{COMPONENT, shared};
-use crate::model::part::format::is_host;
+use crate::model::part::format::{host_mistake, is_host};
 use crate::model::part::listener::{BrokerHosts, Listener};
 use crate::model::resolved::{
     Audience, Context, Endpoint, Instance, NamedPort, Node, Pool, TemplateObject, service_fields, service_port,
@@ -35,6 +35,9 @@ pub fn expose(context: &Context, instances: &mut [Instance], listeners: &Listene
         } else if let Some(ports) = &listener.expose.node_port {
             check_node_ports(context, listeners, (key, listener), ports, &mut node_ports, findings);
         } else if let Some(hosts) = listener.expose.hosts(listener.port) {
+            if !hosts.host.is_empty() || !brokers.iter().all(|(_, broker)| broker.has_own_host()) {
+                check_host(context, hosts.host, &[&path[..], &[hosts.way, "host"]].concat(), findings);
+            }
             check_hosts(context, listener, &hosts, &path, findings);
         }
         let Some(main) = instances.first_mut() else { return };
@@ -85,13 +88,13 @@ fn endpoint(audience: Audience, address: String, name: &str, listener: &Listener
     }
 }
 
-/// Checks the hosts of brokers, and that clients can say which one they want.
+/// Checks the host for the first connection, and that clients can say which one they want.
 fn check_hosts(context: &Context, listener: &Listener, hosts: &BrokerHosts, path: &[&str], findings: &mut Findings) {
     let path = [path, &[hosts.way]].concat();
-    check_host(context, hosts.host, &[&path[..], &["host"]].concat(), findings);
-    if !hosts.bootstrap.is_empty() && !is_host(hosts.bootstrap) {
-        let sentence = format!("`{}` is not a host that clients can dial", excerpt(hosts.bootstrap));
-        let fix = "write one DNS name for all brokers, without scheme, port and variables";
+    let form = "write one DNS name for all brokers, without scheme, port and variables";
+    if let Some((sentence, fix)) =
+        host_mistake(hosts.bootstrap, hosts.bootstrap, form).filter(|_| !hosts.bootstrap.is_empty())
+    {
         context.error(findings, "bad-host", &[&path[..], &["bootstrap"]].concat(), sentence, fix);
     }
     for (field, host) in [("host", hosts.host), ("bootstrap", hosts.bootstrap)] {
@@ -187,10 +190,9 @@ pub fn check_host(context: &Context, template: &str, path: &[&str], findings: &m
         return context.error(findings, "no-host", path, "brokers have no host to advertise", fix);
     }
     let plain = template.replace("{id}", "0").replace("{ordinal}", "0");
-    if !is_host(&plain) {
-        let sentence = format!("`{}` is not a host that clients can dial", excerpt(template));
-        let fix = "write a DNS name or an IP address (IPv6 in brackets), without scheme and port; only `{id}` and \
-                   `{ordinal}` are replaced";
+    let form = "write a DNS name or an IP address (IPv6 in brackets), without scheme and port; only `{id}` and \
+                `{ordinal}` are replaced";
+    if let Some((sentence, fix)) = host_mistake(template, &plain, form) {
         context.error(findings, "bad-host", path, sentence, fix);
     }
 }

@@ -27,8 +27,9 @@ component! {
         resources: Resources::of("1", "4Gi"),
         placement: Placement::one_per_host(),
         probes: Probes {
-            // Log recovery after a crash takes minutes on a full disk; half an hour is allowed.
-            startup: Probe::every(2, 2, 900),
+            // Kafka opens its port after log recovery, which takes hours on a large disk and begins anew after a kill. So
+            // the limit is one that no recovery reaches: a week.
+            startup: Probe::every(2, 2, 302_400),
             readiness: Probe::every(5, 10, 3),
             liveness: Probe::every(15, 10, 8),
         },

@@ -137,6 +137,7 @@ pub const COMPONENT: Component = Component {
     chart_ports: &[],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-program job networkpolicy \
                        poddisruptionbudget service service-headless serviceaccount statefulset",
+    interfaces: None,
     resolve,
 };
 

@@ -17,6 +17,8 @@ use super::derived::{
     deployment_strategy, refuse_claims, refuse_derived, statefulset_strategy, wait_env,
 };
 use super::{Component, License};
+use crate::model::Values;
+use crate::model::part::interface::Interface;
 use crate::model::part::resources::HeapRule;
 use crate::model::resolved::{
     Context, DEPLOYMENT, Files, Handler, HttpSecurity, Instance, InstancePlan, Java, Kafka, NamedPort, check_reference,
@@ -38,8 +40,20 @@ pub const COMPONENT: Component = Component {
     chart_ports: &[("rest", "ksql-server")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-program configmap-queries deployment ingress \
                        networkpolicy poddisruptionbudget service service-external service-headless serviceaccount statefulset",
+    interfaces: Some(interfaces),
     resolve,
 };
+
+/// Returns the HTTP interfaces of the enabled clusters. ksqlDB reads its users for each login.
+fn interfaces(values: &Values) -> Vec<Interface<'_>> {
+    let main = &values.ksql;
+    let serving = clusters(main, &main.clusters)
+        .into_iter()
+        .filter(|(_, own)| main.enabled && own.enabled && own.mode == Mode::Interactive);
+    serving
+        .map(|(cluster, own)| Interface::new(COMPONENT.key, cluster, &own.tls, true).with_users(&own.authentication))
+        .collect()
+}
 
 /// The REST port.
 pub const PORT: u32 = 8088;

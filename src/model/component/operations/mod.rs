@@ -31,6 +31,7 @@ pub const COMPONENT: Component = Component {
     chart_name: "cp-operations",
     chart_ports: &[],
     shared_templates: "configmap configmap-agent configmap-guard configmap-live configmap-program cronjob job serviceaccount",
+    interfaces: None,
     resolve,
 };
 

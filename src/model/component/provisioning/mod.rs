@@ -100,6 +100,7 @@ pub const COMPONENT: Component = Component {
     chart_ports: &[],
     shared_templates: "configmap configmap-agent configmap-index configmap-program configmap-state configmap-watcher cronjob deployment job \
                        serviceaccount",
+    interfaces: None,
     resolve,
 };
 
