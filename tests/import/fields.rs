@@ -86,7 +86,7 @@ fn every_field_of_a_mount_is_converted_or_reported() {
          - { name: v, mountPath: /v, subPath: a, readOnly: true, mountPropagation: None }\n  \
          - { name: w, mountPath: /w, subPathExpr: $(POD_NAME), mountPropagation: HostToContainer }\n",
     );
-    let mount = "cp-kafka-connect.volumeMounts.1";
+    let mount = "cp-kafka-connect.volumeMounts[1]";
     let expected = ["subPathExpr", "mountPropagation"].map(|field| format!("{mount}.{field}: {PATCH_POD}"));
     assert_eq!(open(&report), expected);
     // The advice works.

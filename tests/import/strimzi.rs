@@ -5,8 +5,10 @@ use serde_json::json;
 use super::platform::{New, refused, source};
 
 fn resource(kind: &str, name: &str, spec: &str) -> String {
+    let label = if kind == "KafkaUser" { ", labels: { strimzi.io/cluster: dock }" } else { "" };
+    let spec = if kind == "Kafka" { &format!("{spec}, entityOperator: {{ userOperator: {{}} }}") } else { spec };
     format!(
-        "---\n{{ apiVersion: kafka.strimzi.io/v1beta2, kind: {kind}, metadata: {{ name: {name} }}, spec: {{ {spec} }} }}\n"
+        "---\n{{ apiVersion: kafka.strimzi.io/v1beta2, kind: {kind}, metadata: {{ name: {name}{label} }}, spec: {{ {spec} }} }}\n"
     )
 }
 
@@ -119,8 +121,9 @@ fn security_that_cpgen_lacks_closes_the_listener() {
     let listeners = "[{ name: sso, port: 9092, authentication: { type: oauth } }, { name: open, port: 9095 }]";
     let acls =
         "[{ resource: { type: topic, name: '*' }, operations: [All] }, { resource: { type: topik }, type: deny }]";
-    let text = combined(&format!("version: 4.0.0, listeners: {listeners}, authorization: {{ type: opa }}"))
-        + &resource("KafkaUser", "u", &format!("authorization: {{ type: simple, acls: {acls} }}"));
+    let text = combined(&format!(
+        "version: 4.0.0, listeners: {listeners}, authorization: {{ type: custom, supportsAdminApi: true }}"
+    )) + &resource("KafkaUser", "u", &format!("authorization: {{ type: simple, acls: {acls} }}"));
     let new = New::of("strimzi", &text, &[]);
     let protocols = "listener.security.protocol.map=REPLICATION:SSL,SSO:SASL_PLAINTEXT,OPEN:PLAINTEXT,CONTROLLER:SSL";
     new.runs_with("dock-cp-kafka", &[protocols, "listener.name.sso.sasl.enabled.mechanisms=SCRAM-SHA-512"]);

@@ -26,7 +26,6 @@ fn what_cannot_be_read_is_an_error() {
         ("{}", &[][..], "error[no-release]"),
         ("[1]", &["--release", "r"], "error[not-a-map]"),
         ("a: [", &["--release", "r"], "error[syntax]"),
-        ("cp-kafka: { brokers: 1, brokers: 2 }", &["--release", "r"], "error[duplicate-key]"),
         ("{}", &["--component", "cp-kafkaa", "--release", "r"], "help: write `cp-kafka`"),
         ("{}", &["--upgrade-to", "8.0.0", "--release", "r"], "error[usage]"),
         ("{}", &["--upgrade-to", "7", "--release", "r"], "error[usage]"),

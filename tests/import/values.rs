@@ -49,6 +49,10 @@ fn leaves(tree: &Tree, path: &str, found: &mut Vec<String>) {
         Node::Map(map) if !map.is_empty() => {
             map.iter().for_each(|(key, entry)| leaves(&entry.value, &cpgen::values::join(path, key), found));
         }
+        // The report names single items of these lists.
+        Node::List(items) if [".volumes", ".volumeMounts", ".env"].iter().any(|end| path.ends_with(end)) => {
+            found.extend((0..items.len()).map(|number| format!("{path}[{number}]")));
+        }
         _ => found.push(path.to_string()),
     }
 }

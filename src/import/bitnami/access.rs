@@ -1,11 +1,13 @@
 //! `externalAccess`: a Service for each broker.
 
-use crate::import::engine::{Hit, Writer, helm, row, scheduling};
+use crate::import::engine::{Hit, Writer, helm, row};
+use crate::import::platform::expose::Limits;
 use crate::import::platform::{Conversion, Row, To, expose};
 
 const ADDRESSES: To =
     To::Open("these addresses belong to the old Services; give the new brokers DNS names in `expose`");
 const RANGES: &str = "loadBalancerSourceRanges";
+const CLASS: &str = "loadBalancerClass";
 
 const SERVICE: &[Row] = &[
     row("ports", To::Drop("the Services have the port of the listener")),
@@ -19,6 +21,7 @@ const SERVICE: &[Row] = &[
     row("domain", To::Open("set the host in `expose`")),
     row("annotations", ANNOTATIONS),
     row("loadBalancerAnnotations", ANNOTATIONS),
+    row(CLASS, To::Open("set it as `class` when you expose the listener")),
     row(RANGES, To::Open("set them as `sourceRanges` when you expose the listener")),
 ];
 
@@ -35,13 +38,17 @@ const ACCESS: &[Row] = &[
 const OTHER: To = To::Open("one way serves all brokers, and another key has decided it; check `expose`");
 
 /// Exposes the current listener. `groups` are the keys of the groups that have brokers.
-pub fn convert(c: &mut Conversion, access: &Hit, groups: &[&str]) {
+pub fn convert(c: &mut Conversion, values: &Hit, groups: &[&str]) {
+    let access = &values.part("externalAccess");
     let paths: Vec<String> =
         groups.iter().map(|group| format!("{group}.service").trim_start_matches('.').into()).collect();
     let path = paths.iter().find(|path| access.get(path).is_some()).or(paths.first());
     let service = access.part(path.map_or("service", String::as_str));
     let (kind, word) = (service.part("type"), c.text(&service, "type", "expose"));
+    let peers = values.get("networkPolicy.externalAccess.from").filter(|_| !values.is_off("networkPolicy.enabled"));
+    let mut limits = Limits { others: peers.into_iter().collect(), ..Limits::default() };
     match word.as_deref().unwrap_or("LoadBalancer") {
+        "NodePort" if !limits.copy(c, &kind, "nodePort") => {}
         "NodePort" => {
             let ports = c.used(&service, "nodePorts", "expose.nodePort").map(|ports| ports.items()).unwrap_or_default();
             let ports: Vec<u64> =
@@ -49,7 +56,13 @@ pub fn convert(c: &mut Conversion, access: &Hit, groups: &[&str]) {
             expose::node_ports(c, &kind, &ports);
             service.get("domain").iter().for_each(|host| c.map(host, "expose.nodePort.advertise.host", host.value()));
         }
-        "LoadBalancer" => balancers(c, &service),
+        "LoadBalancer" => {
+            let other_groups =
+                paths.iter().filter_map(|path| access.get(path)).filter(|other| other.key != service.key);
+            limits.others.extend(other_groups.filter_map(|other| differing_limit(&other, &service)));
+            limits.annotations.extend(values.get("commonAnnotations"));
+            balancers(c, &service, limits);
+        }
         _ => c.open(&kind, "the listener is internal now; `expose` has the ways to reach it from outside"),
     }
     c.walk(&[SERVICE], &service);
@@ -59,16 +72,27 @@ pub fn convert(c: &mut Conversion, access: &Hit, groups: &[&str]) {
     c.walk(&[ACCESS], access);
 }
 
-fn balancers(c: &mut Conversion, service: &Hit) {
+/// Returns a setting of the Services of one group that the brokers would not get from those of the `first`.
+fn differing_limit(service: &Hit, first: &Hit) -> Option<Hit> {
+    let keys = ["type", "annotations", "loadBalancerAnnotations", "labels", CLASS, RANGES];
+    keys.into_iter().find_map(|key| {
+        let own = service.get(key).filter(|own| key != "type" || own.value().as_deref() != Some("LoadBalancer"))?;
+        (helm::json(&own.tree) != helm::json(&first.part(key).tree)).then_some(own)
+    })
+}
+
+fn balancers(c: &mut Conversion, service: &Hit, mut limits: Limits) {
+    limits.annotations.extend(service.get("annotations"));
+    limits.others.extend(service.get("labels"));
+    limits.of_brokers = c.list(service, "loadBalancerAnnotations");
     let names = c.used(service, "loadBalancerNames", "expose.loadBalancer.host").map(|names| names.words());
     let host = expose::pattern(&(0..).zip(names.unwrap_or_default()).collect::<Vec<_>>());
-    if expose::hosts(c, &service.part("type"), "loadBalancer", host) {
+    if expose::hosts(c, &service.part("type"), "loadBalancer", host, &limits) {
         c.below(&["expose", "loadBalancer"], |c| {
             let port = ["ports.external", "port"].iter().find_map(|key| c.number(service, key, "port"));
             c.set(&["port"], port.unwrap_or(9094), "");
             service.get(RANGES).iter().for_each(|ranges| c.map(ranges, "sourceRanges", ranges.words()));
-            // An annotation can keep a load balancer private.
-            service.get("annotations").iter().for_each(|all| scheduling::texts(c, all, "annotations"));
+            service.get(CLASS).iter().for_each(|class| c.map(class, "class", class.value()));
             c.done(&service.part("annotations"));
         });
     }

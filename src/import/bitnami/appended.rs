@@ -4,9 +4,9 @@ use kafka_verdict::properties::read;
 use kafka_verdict::property::{Server, Type, Version, find};
 use kube_verdict::source::excerpt;
 
+use crate::import::engine::secrets::is_secret;
 use crate::import::engine::{Hit, helm};
 use crate::import::platform::input::Object;
-use crate::import::platform::secrets::is_secret;
 use crate::secrets::decode;
 
 const FILE: &str = "server-secret.properties";

@@ -60,7 +60,7 @@ pub fn is_new(c: &mut Conversion, values: &Hit, chart: Option<u32>) -> bool {
     for (_, hit) in entries.iter().filter(|(key, hit)| if is_new { is_old_key(key, hit) } else { is_new_key(key, hit) })
     {
         match chart {
-            Some(chart) => c.leave(hit, format!("version {chart} of the chart ignores it")),
+            Some(chart) => c.ignore(hit, &format!("version {chart} of the chart ignores it")),
             None => c.open(hit, format!("only charts {other} read it, so it is left out; check with --chart-version")),
         }
     }

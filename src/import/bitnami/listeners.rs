@@ -149,18 +149,33 @@ pub fn resolve(c: &mut Conversion, mut declared: Declared, whole: &Hit, settings
 }
 
 /// Converts the users that the chart creates. `default` is the name of its own one.
+///
+/// The chart gives each user a login for every mechanism. In cpgen a user has one for SCRAM: it gets the one that the notes of
+/// the chart tell clients to use.
 pub fn users(c: &mut Conversion, values: &Hit, listeners: &Listeners, default: &str) {
-    let named = values.first(&["sasl.client.users", "auth.sasl.jaas.clientUsers", "auth.jaas.clientUsers"]);
+    const KEYS: [&str; 3] = ["sasl.client.users", "auth.sasl.jaas.clientUsers", "auth.jaas.clientUsers"];
+    // An empty list replaces the chart's own.
+    let named = values.first(&KEYS).or_else(|| KEYS.iter().find_map(|key| values.find(key)));
     let names = named.as_ref().map_or(vec![default.to_owned()], Hit::words);
     let hit = named.unwrap_or_else(|| values.implied(&format!("user {default}")));
-    for mechanism in listeners.clients.iter().filter_map(|listener| listener.security.sasl) {
-        if mechanism == Mechanism::Plain {
-            c.open(&hit, "add each user with its password to the PLAIN users of the new listeners");
-            continue;
-        }
+    let with_logins = listeners.clients.iter().filter(|listener| listener.security.sasl.is_some() && !names.is_empty());
+    let offered: Vec<Mechanism> =
+        with_logins.flat_map(|listener| listener.security.sasl.iter().chain(&listener.further)).copied().collect();
+    let mut scram = [Mechanism::ScramSha256, Mechanism::ScramSha512].into_iter().filter(|own| offered.contains(own));
+    if let Some(kept) = scram.next() {
         for (number, name) in names.iter().enumerate() {
-            security::scram_user(c, &hit.implied(&format!("user {}", number + 1)), name, mechanism);
+            security::scram_user(c, &hit.implied(&format!("user {}", number + 1)), name, kept);
         }
         c.tell(&hit, Fate::Mapped("users".into()));
+        if let Some(lost) = scram.next() {
+            let (kept, other, key) = (kept.name(), lost.name(), lost.key());
+            c.open(
+                &hit,
+                format!("the users keep {kept} and lose {other}; for clients with {other}, write `{key}` in `users`"),
+            );
+        }
+    }
+    if offered.contains(&Mechanism::Plain) {
+        c.open(&hit, "add each user with its password to the PLAIN users of the new listeners");
     }
 }

@@ -12,6 +12,9 @@ use crate::values::Node;
 /// The first version of the chart that has KRaft by default, and the first one without ZooKeeper.
 const KRAFT: [u32; 2] = [22, 32];
 
+/// The version of the chart that replaced `extraConfig` with `overrideConfiguration`.
+const OVERRIDES: u32 = 32;
+
 /// Converts the values. `chart` is the major version of the chart, if it is known.
 pub fn convert(release: Release, options: &Options, chart: Option<u32>) -> Conversion {
     let mut values = release.values;
@@ -45,8 +48,8 @@ pub fn convert(release: Release, options: &Options, chart: Option<u32>) -> Conve
             old_properties(c, &values, &mut settings);
             listeners::of_old(c, &values, &mut settings)
         };
-        read_properties(c, &values, &mut settings);
-        let groups = groups(c, &values, is_new, had_kraft);
+        read_properties(c, &values, &values, chart, &mut settings);
+        let groups = groups(c, &values, chart, is_new, had_kraft);
         let with_brokers: Vec<String> =
             groups.iter().filter(|group| group.is_broker).map(|group| group.hit.key.clone()).collect();
         if is_new {
@@ -64,7 +67,7 @@ pub fn convert(release: Release, options: &Options, chart: Option<u32>) -> Conve
         let outside = listeners.clients.iter().find(|listener| listener.old == outside);
         if let Some(listener) = outside.filter(|_| values.is_on("externalAccess.enabled")) {
             let groups: Vec<&str> = with_brokers.iter().map(String::as_str).collect();
-            c.within(&listener.section(), |c| access::convert(c, &values.part("externalAccess"), &groups));
+            c.within(&listener.section(), |c| access::convert(c, &values, &groups));
         }
         listeners::users(c, &values, &listeners, if is_new { "user1" } else { "user" });
         listeners.write(c);
@@ -91,7 +94,7 @@ fn count(values: &Hit, group: &str, default: u64) -> u64 {
     values.get(&format!("{group}.replicaCount")).map_or(default, |hit| helm::whole(&hit.tree).unwrap_or(1))
 }
 
-fn groups(c: &mut Conversion, values: &Hit, is_new: bool, had_kraft: bool) -> Vec<Group> {
+fn groups(c: &mut Conversion, values: &Hit, chart: Option<u32>, is_new: bool, had_kraft: bool) -> Vec<Group> {
     if !is_new {
         return vec![Group {
             hit: values.clone(),
@@ -114,7 +117,7 @@ fn groups(c: &mut Conversion, values: &Hit, is_new: bool, had_kraft: bool) -> Ve
         let hit = values.part(key);
         if is_there {
             let mut settings = Settings::default();
-            read_properties(c, &hit, &mut settings);
+            read_properties(c, &hit, values, chart, &mut settings);
             let is_controller = key == "controller";
             groups.push(Group { hit, is_broker: !(is_controller && is_apart && has_brokers), is_controller, settings });
         } else if !hit.entries().is_empty() {
@@ -124,9 +127,20 @@ fn groups(c: &mut Conversion, values: &Hit, is_new: bool, had_kraft: bool) -> Ve
     groups
 }
 
-fn read_properties(c: &mut Conversion, parent: &Hit, settings: &mut Settings) {
+/// Reads the properties of `parent`, which is a group of nodes or all `values`.
+fn read_properties(c: &mut Conversion, parent: &Hit, values: &Hit, chart: Option<u32>, settings: &mut Settings) {
+    let has = |key: &str| parent.get(key).or_else(|| values.get(key)).is_some();
     for key in ["config", "extraConfig", "extraConfigYaml", "overrideConfiguration"] {
-        settings.read(c, parent, key);
+        let Some(hit) = parent.get(key) else { continue };
+        let is_extra = key.starts_with("extra");
+        match chart {
+            _ if has("existingConfigmap") => c.ignore(&hit, "the chart ignores it beside `existingConfigmap`"),
+            _ if is_extra && has("config") => c.ignore(&hit, "the chart ignores it beside `config`"),
+            Some(chart) if key != "config" && is_extra == (chart >= OVERRIDES) => {
+                c.ignore(&hit, &format!("version {chart} of the chart ignores it"))
+            }
+            _ => settings.add_all(c, &hit),
+        }
     }
     nodes::read_variables(c, parent, "extraEnvVars", settings);
 }

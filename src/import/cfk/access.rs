@@ -1,6 +1,7 @@
 //! `externalAccess`: how clients outside the cluster reach brokers and HTTP interfaces.
 
 use crate::import::engine::{Hit, Writer, row};
+use crate::import::platform::expose::Limits;
 use crate::import::platform::{Conversion, Row, To, expose};
 
 const PATCH: To = To::Open("cpgen has no key for it; set it with `patches` on the Services");
@@ -12,11 +13,20 @@ const WAY: &[Row] = &[
     row("port", To::Number("port")),
     row("advertisedPort", To::Number("port")),
     row("enabled", To::Used("")),
+    row("type", To::Used("")),
     row("labels", PATCH),
     row("externalTrafficPolicy", PATCH),
     row("sessionAffinity", PATCH),
     row("servicePorts", PATCH),
 ];
+
+/// Returns what may keep the objects of one way private.
+fn limits(settings: &Hit) -> Limits {
+    // From `type: internal`, the first operator derives the annotation for the cloud.
+    let is_internal = |kind: &Hit| kind.value().as_deref() == Some("internal") && settings.get("annotations").is_none();
+    let others = settings.get("type").filter(is_internal).into_iter().chain(settings.get("labels")).collect();
+    Limits { annotations: settings.get("annotations").into_iter().collect(), others, ..Limits::default() }
+}
 
 /// Returns the type of `externalAccess` and its settings.
 fn way(c: &mut Conversion, parent: &Hit) -> Option<(String, Hit)> {
@@ -62,7 +72,8 @@ pub fn by_host(c: &mut Conversion, hit: &Hit, way: &str, defaults: [&str; 2]) {
     let broker = c.text(hit, "brokerPrefix", &to).unwrap_or_else(|| defaults[0].to_owned());
     let bootstrap = c.text(hit, "bootstrapPrefix", &to).unwrap_or_else(|| defaults[1].to_owned());
     let host = domain.as_ref().map(|domain| format!("{broker}{{id}}.{domain}"));
-    if expose::hosts(c, &hit.part("domain"), way, host) {
+    if expose::hosts(c, &hit.part("domain"), way, host, &limits(hit)) {
+        c.done(&hit.part("annotations"));
         c.below(&["expose", way], |c| {
             if let Some(domain) = domain.filter(|_| !bootstrap.is_empty()) {
                 c.set(&["bootstrap"], format!("{bootstrap}.{domain}"), hit.part("domain").origin());
@@ -89,6 +100,10 @@ pub fn http(c: &mut Conversion, spec: &Hit, name: &str) {
 
 /// Converts the load balancer of an HTTP interface.
 pub fn balancer(c: &mut Conversion, hit: &Hit, name: &str) {
+    if !limits(hit).copy(c, &hit.part("domain"), "loadBalancer") {
+        return;
+    }
+    c.done(&hit.part("annotations"));
     c.below(&["expose", "loadBalancer"], |c| {
         let prefix = c.text(hit, "prefix", "host").unwrap_or_else(|| name.to_owned());
         let host = c.text(hit, "domain", "host").map(|domain| format!("{prefix}.{domain}"));

@@ -51,10 +51,9 @@ pub fn topic(c: &mut Conversion, topic: &Object) {
     });
 }
 
-/// Converts a Connector. `workers` has the new name of each Connect.
-pub fn connector(c: &mut Conversion, connector: &Object, workers: &HashMap<&str, String>) {
-    let wanted = connector.spec.text("connectClusterRef.name");
-    properties::connector(c, &connector.hit, &name(connector), (wanted, workers), |c| {
+/// Converts a Connector. `cluster` is the new name of its Connect.
+pub fn connector(c: &mut Conversion, connector: &Object, cluster: &str) {
+    properties::connector(c, &connector.hit, &name(connector), cluster, |c| {
         if connector.annotation("platform.confluent.io/pause-connector").as_deref() == Some("true") {
             c.set(&["state"], "paused", "as its annotation says");
         }
@@ -63,11 +62,14 @@ pub fn connector(c: &mut Conversion, connector: &Object, workers: &HashMap<&str,
 }
 
 /// Converts the Schemas. Each names a ConfigMap among the `objects`, whose text becomes a file in `folder`.
-pub fn schemas<'a>(c: &mut Conversion, schemas: impl Iterator<Item = &'a Object>, objects: &[Object], folder: &str) {
-    let maps: HashMap<&str, &Object> =
-        objects.iter().filter(|one| one.kind == "ConfigMap").map(|one| (one.name.as_str(), one)).collect();
+pub fn schemas(c: &mut Conversion, schemas: &[&Object], objects: &[Object], folder: &str) {
+    let mut maps: HashMap<&str, Vec<&Object>> = HashMap::new();
+    for map in objects.iter().filter(|object| object.kind == "ConfigMap") {
+        maps.entry(&map.name).or_default().push(map);
+    }
     for schema in schemas {
-        let map = schema.spec.text("data.configRef").and_then(|name| maps.get(name.as_str()));
+        let named = schema.spec.text("data.configRef").and_then(|name| maps.get(name.as_str()));
+        let map = named.and_then(|maps| maps.iter().find(|map| map.is_beside(schema)));
         let Some((map, text)) = map.and_then(|map| Some((map, map.hit.text("data.schema")?))) else {
             c.open(&schema.hit, "its ConfigMap is not in the input; add it, or use `cpgen import schemas`");
             continue;

@@ -170,7 +170,9 @@ fn values(release: Release, options: &Options) -> Conversion {
                 access::balancer(c, &hit.part("loadBalancer"), &name);
             }
             if let Some(address) = hit.get("dependencies.kafka.bootstrapEndpoint") {
-                security::bootstrap(c, &address, &kafka.text("name").unwrap_or_else(|| "kafka".into()));
+                let host = address.value().unwrap_or_default();
+                let brokers = kafka.text("name").unwrap_or_else(|| "kafka".into());
+                security::bootstrap(c, &address, host.split([':', '.']).next() == Some(&brokers));
             }
             component(c, &hit, replicas, &global);
             servers::identify(c, &hit, &name, release.namespace.as_deref());

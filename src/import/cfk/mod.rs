@@ -5,14 +5,13 @@ mod entities;
 mod first;
 mod image;
 mod kafka;
+mod members;
 mod servers;
 mod workload;
 
-use std::collections::HashMap;
-
 use kube_verdict::source::Findings;
 
-use super::platform::input::{Input, Object, check_kinds, choose};
+use super::platform::input::{Input, Object, check_kinds, choose, placed};
 use super::platform::{Conversion, Options};
 
 const GROUP: &str = "platform.confluent.io";
@@ -25,6 +24,8 @@ const SERVERS: [(&str, &str); 5] = [
     ("KsqlDB", "ksql"),
     ("ControlCenter", "controlCenter"),
 ];
+
+const QUORUM_AND_BROKERS: [&str; 3] = ["Kafka", "KRaftController", "Zookeeper"];
 
 const DELETES: &str =
     "deleting a KafkaTopic deletes its topic, and deleting a Kafka can delete its PVCs: see docs/from-cfk.md";
@@ -41,36 +42,61 @@ pub fn convert(input: &Input, options: &Options, folder: &str) -> Result<Convers
     let name = kafka.map_or("", |kafka| &kafka.name);
     let mut conversion = Conversion::new(options, name, main.namespace.clone(), input.lines.clone());
     let c = &mut conversion;
-    let (own, others): (Vec<&Object>, Vec<&Object>) =
-        own.iter().partition(|one| clusters.len() < 2 || belongs(one, main));
-    others.iter().for_each(|one| c.leave(&one.hit, "it belongs to another cluster"));
+    let located = kafka.map(|kafka| placed(kafka, own.iter().copied()));
+    let kafka = located.as_ref();
+    let is_server =
+        |resource: &Object| servers::section(resource).is_some() || QUORUM_AND_BROKERS.contains(&&*resource.kind);
+    let (own, others): (Vec<&Object>, Vec<&Object>) = own.iter().partition(|resource| {
+        !is_server(resource) || kafka.is_none_or(|kafka| members::is_component(resource, kafka, clusters.len() == 1))
+    });
+    others.iter().for_each(|resource| c.ignore(&resource.hit, "it belongs to another cluster"));
     let of_kind = |kind: &'static str| own.iter().copied().filter(move |one| one.kind == kind);
     let image = main.spec.part("image.application");
     match kafka {
         Some(kafka) => kafka::convert(c, kafka, &own),
         None => image::platform(c, &image, false),
     }
-    let mut workers = HashMap::new();
+    let mut imported = Vec::new();
     for server in SERVERS.iter().flat_map(|(kind, _)| of_kind(kind)) {
-        let cluster = servers::convert(c, server, kafka, &image);
-        workers.extend(cluster.filter(|_| server.kind == "Connect").map(|cluster| (server.name.as_str(), cluster)));
+        imported.extend(servers::convert(c, server, kafka, &image).map(|cluster| (server, cluster)));
     }
-    of_kind("KafkaTopic").for_each(|topic| entities::topic(c, topic));
-    of_kind("Connector").for_each(|connector| entities::connector(c, connector, &workers));
-    entities::schemas(c, of_kind("Schema"), &objects, folder);
+    let classes: Vec<&Object> = of_kind("KafkaRestClass").collect();
+    for topic in of_kind("KafkaTopic") {
+        let named = members::with_cluster(topic, &classes);
+        let is_sent = kafka.is_none_or(|kafka| members::is_sent_to(named, members::OF_TOPIC, kafka));
+        if applied(c, topic, is_sent.then_some(()), "Kafka").is_some() {
+            entities::topic(c, topic);
+        }
+    }
+    let receiver = |resource: &Object, kind: &str, keys| {
+        imported.iter().find(|(server, _)| server.kind == kind && members::is_sent_to(resource, keys, server))
+    };
+    for connector in of_kind("Connector") {
+        if let Some((_, cluster)) =
+            applied(c, connector, receiver(connector, "Connect", members::OF_CONNECTOR), "Connect")
+        {
+            entities::connector(c, connector, cluster);
+        }
+    }
+    let mut schemas: Vec<&Object> = of_kind("Schema").collect();
+    schemas.retain(|schema| {
+        applied(c, schema, receiver(schema, "SchemaRegistry", members::OF_SCHEMA), "Schema Registry").is_some()
+    });
+    entities::schemas(c, &schemas, &objects, folder);
     own.iter().for_each(|one| without_counterpart(c, one, kafka.is_some()));
     c.sweep(&objects, &[GROUP]);
     c.note(DELETES);
     Ok(conversion)
 }
 
-/// True if a resource belongs to this one of several clusters.
-fn belongs(one: &Object, kafka: &Object) -> bool {
-    let address = servers::bootstrap(one).and_then(|hit| hit.value());
-    let host = address.and_then(|address| Some(address.split([':', '.']).next()?.to_owned()));
-    let named =
-        if one.kind == "Kafka" { Some(one.name.clone()) } else { one.spec.text("kafkaClusterRef.name").or(host) };
-    one.is_beside(kafka) && named.is_none_or(|name| name == kafka.name)
+/// Returns the `server` of a topic, a connector or a schema, or reports why the resource is left out.
+fn applied<T>(c: &mut Conversion, resource: &Object, server: Option<T>, title: &str) -> Option<T> {
+    match members::unapplied(resource) {
+        _ if server.is_none() => c.ignore(&resource.hit, &format!("the {title} that it is for is not imported")),
+        Some(reason) => c.ignore(&resource.hit, reason),
+        None => return server,
+    }
+    None
 }
 
 fn without_counterpart(c: &mut Conversion, one: &Object, has_kafka: bool) {

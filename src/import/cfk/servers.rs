@@ -3,8 +3,9 @@
 use serde_json::json;
 
 use super::workload::{self, PEER};
-use super::{SERVERS, access, kafka};
+use super::{SERVERS, access, kafka, members};
 use crate::import::engine::{Hit, Writer, row};
+use crate::import::platform::address::Target;
 use crate::import::platform::input::Object;
 use crate::import::platform::{Conversion, Row, To, listeners, names, pod, properties, security};
 
@@ -59,7 +60,9 @@ pub fn convert(c: &mut Conversion, server: &Object, cluster: Option<&Object>, ma
         return None;
     }
     match (bootstrap(server), cluster) {
-        (Some(address), Some(cluster)) => security::bootstrap(c, &address, &cluster.name),
+        (Some(address), Some(cluster)) => {
+            security::bootstrap(c, &address, members::reached(&address, server, cluster) == Target::Server)
+        }
         (Some(address), None) => {
             let security = c.within(&["external", "kafka"], |c| kafka::of(c, &spec.part("dependencies.kafka")));
             security::external(c, &address, security);

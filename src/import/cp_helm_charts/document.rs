@@ -5,8 +5,8 @@ use kube_verdict::source::{Finding, Findings, Place, Source, excerpt, nearest};
 use super::chart::{CHARTS, Chart, chart};
 use super::release::Options;
 use crate::import::engine::report::Line;
-use crate::import::engine::{containers, layers, recognize};
-use crate::values::{Node, Tree, documents};
+use crate::import::engine::{containers, documents, layers, recognize};
+use crate::values::{Node, Tree};
 
 /// The values of one release, merged from all layers.
 pub struct ReleaseValues {
@@ -47,7 +47,7 @@ pub fn find(sources: &[Arc<Source>], options: &Options) -> Result<ReleaseValues,
     let mut found = ReleaseValues { values: empty(), release: None, namespace: None, single, lines: Vec::new() };
     let mut layers = Vec::new();
     for source in sources {
-        match documents(source) {
+        match documents(source, &mut found.lines) {
             Ok(all) => {
                 for document in all {
                     containers::open(document, "cp-helm-charts", &mut layers, &mut found.lines, &mut findings);

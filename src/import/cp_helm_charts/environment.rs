@@ -150,8 +150,7 @@ fn apply(part: &mut Part, hit: &Hit, name: &str, value: String) {
 
 /// Returns the name of the component's Secret, and reports that the user has to put `key` into it.
 fn passwords(part: &mut Part, hit: &Hit, key: &str) -> String {
-    let cluster = part.cluster.map(|cluster| format!("-{cluster}")).unwrap_or_default();
-    let secret = format!("{}-{}{cluster}-passwords", part.release.name, part.chart.component);
+    let secret = part.password_secret();
     let todo = format!("values hold no passwords; put it into the Secret `{secret}`, with the key `{}`", excerpt(key));
     part.tell(hit, Fate::Open(todo));
     secret

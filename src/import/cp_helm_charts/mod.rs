@@ -3,6 +3,7 @@
 mod chart;
 mod clusters;
 mod component;
+mod containers;
 mod document;
 mod environment;
 mod heap;
@@ -10,10 +11,8 @@ mod jvm;
 mod listeners;
 mod part;
 mod peers;
-mod probes;
 mod protocols;
 mod release;
-mod volumes;
 
 use std::sync::Arc;
 

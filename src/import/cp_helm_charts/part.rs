@@ -60,14 +60,6 @@ impl Part<'_> {
         self.get(key).map_or(CHART_DEFAULT.to_string(), |hit| hit.origin())
     }
 
-    /// Returns the list at a key of the chart. It is empty if there is none.
-    pub fn list(&self, key: &str) -> Vec<Value> {
-        match self.get(key).map(|hit| helm::json(&hit.tree)) {
-            Some(Value::Array(list)) => list,
-            _ => Vec::new(),
-        }
-    }
-
     /// Returns the tag of the image.
     pub fn image_tag(&self) -> String {
         self.text("imageTag").unwrap_or_else(|| VERSION.into())
@@ -112,6 +104,7 @@ impl Writer for Part<'_> {
     const SOURCE: &'static str = "the chart";
     // The chart wrote the variables of `customEnv` after all others, and the last variable with the same name wins.
     const LAST: &'static [&'static str] = &["customEnv"];
+    const KEEPS_IMAGES: bool = true;
 
     fn draft(&self) -> &Draft {
         self.draft
@@ -130,6 +123,11 @@ impl Writer for Part<'_> {
 
     fn tell(&mut self, hit: &Hit, fate: Fate) {
         self.report.lines.push(Line::of(hit, fate));
+    }
+
+    fn password_secret(&self) -> String {
+        let cluster = self.cluster.map(|cluster| format!("-{cluster}")).unwrap_or_default();
+        format!("{}-{}{cluster}-passwords", self.release.name, self.chart.component)
     }
 
     fn stray(&self, path: &str, near: Option<&str>, _: &Tree) -> Fate {

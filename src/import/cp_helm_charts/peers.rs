@@ -100,7 +100,11 @@ pub fn external(part: &mut Part) {
     let kind = part.text("external.type").unwrap_or_else(|| "LoadBalancer".into());
     let (key, port) = match kind.as_str() {
         "NodePort" => ("nodePort", None),
-        _ => ("loadBalancer", part.get("external.port")),
+        "LoadBalancer" => ("loadBalancer", part.get("external.port")),
+        _ => {
+            return part
+                .tell(&hit.implied("type"), Fate::ignored("a Service of this type is not reachable from outside"));
+        }
     };
     part.set(&["expose", key], serde_json::json!({}), hit.origin());
     if let Some((hit, port)) = port.and_then(|hit| Some((hit.clone(), helm::whole(&hit.tree)?))) {

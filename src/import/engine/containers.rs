@@ -3,9 +3,9 @@
 use kube_verdict::source::{Finding, Findings, Source, excerpt};
 
 use super::layers::Layer;
-use super::recognize;
 use super::report::{Fate, Line};
-use crate::values::{Entry, Map, Node, Tree, documents};
+use super::{documents, helm, recognize};
+use crate::values::{Entry, Map, Node, Tree};
 
 /// Adds the values in a document to `layers`, or the document itself if it is plain values. Where a document deploys
 /// several charts, those whose name contains `chart` count.
@@ -63,8 +63,7 @@ impl Opened<'_> {
         self.layers.push(Layer { values, release: release.clone(), namespace: namespace.clone() });
     }
 
-    /// Reads an Argo CD source: `helm.values` as text, then `helm.valuesObject`, then `helm.parameters`. The last one
-    /// wins.
+    /// Reads an Argo CD source: `helm.valuesObject` or else `helm.values` as text, then `helm.parameters`.
     fn argo(&mut self, document: &Tree, spec: &[&str], name: Option<String>) {
         let Some(spec) = document.get(spec) else { return };
         let namespace = text(spec, &["destination", "namespace"]);
@@ -80,9 +79,13 @@ impl Opened<'_> {
         };
         for source in chosen {
             let release = text(source, &["helm", "releaseName"]).or(name.clone());
-            self.embedded(source.get(&["helm", "values"]), release.clone(), namespace.clone());
-            if let Some(values) = source.get(&["helm", "valuesObject"]) {
-                self.layer(values.clone(), &release, &namespace);
+            let as_text = source.get(&["helm", "values"]).filter(|values| !helm::is_nothing(values));
+            match source.get(&["helm", "valuesObject"]).filter(|values| values.node != Node::Null) {
+                Some(values) => {
+                    self.ignored("helm.values", as_text, "Argo CD ignores it beside `valuesObject`");
+                    self.layer(values.clone(), &release, &namespace);
+                }
+                None => self.embedded(as_text, release.clone(), namespace.clone()),
             }
             self.parameters(list(source.get(&["helm", "parameters"])), &release, &namespace);
             self.parameters(list(source.get(&["helm", "fileParameters"])), &release, &namespace);
@@ -115,6 +118,10 @@ impl Opened<'_> {
             releases.iter().collect()
         };
         for found in ours {
+            if let Some(switch) = found.get(&["installed"]).filter(|switch| helm::truth(switch) == Some(false)) {
+                self.ignored("installed", Some(switch), "Helmfile does not install this release");
+                continue;
+            }
             let (release, namespace) = (text(found, &["name"]), text(found, &["namespace"]));
             for values in list(found.get(&["values"])) {
                 match values.node {
@@ -131,7 +138,7 @@ impl Opened<'_> {
     fn embedded(&mut self, values: Option<&Tree>, release: Option<String>, namespace: Option<String>) {
         let Some(Tree { node: Node::Scalar { text, .. }, place }) = values else { return };
         let above = "\n".repeat(place.line);
-        match documents(&Source::new(place.source.name.clone(), above + text)) {
+        match documents(&Source::new(place.source.name.clone(), above + text), self.lines) {
             Ok(all) => all.into_iter().for_each(|values| self.layer(values, &release, &namespace)),
             Err(broken) => self.findings.extend(broken),
         }
@@ -160,6 +167,12 @@ impl Opened<'_> {
             }
             self.layer(tree, release, namespace);
         }
+    }
+
+    /// Reports values that never reach the chart.
+    fn ignored(&mut self, key: &str, values: Option<&Tree>, reason: &str) {
+        let line = |values: &Tree| Line { key: key.into(), place: values.place.clone(), fate: Fate::ignored(reason) };
+        self.lines.extend(values.map(line));
     }
 
     /// Reports values that are in other files.

@@ -43,18 +43,23 @@ pub fn is_nothing(tree: &Tree) -> bool {
     }
 }
 
-/// Returns a scalar as the chart's templates would have printed it: unquoted `yes` is `true`, 0x10 is 16. Numbers stay
-/// exact, although Helm printed `1e+06`. `None` for null, maps and lists.
+/// Returns a scalar as the chart's templates would have printed it: unquoted `yes` is `true`, 0x10 is 16. Whole numbers
+/// have all their digits, also if Helm printed `1e+06`. `None` for null, maps and lists.
 pub fn text(tree: &Tree) -> Option<String> {
     match &tree.node {
         Node::Scalar { text, quoted: true } => Some(text.clone()),
         Node::Scalar { text, quoted: false } => Some(match resolve(text) {
             Scalar::Value(Content::Bool(truth)) => truth.to_string(),
-            Scalar::Value(Content::Number(number)) if !text.contains(['e', 'E', '.']) => number.to_string(),
+            Scalar::Value(Content::Number(number)) if !number.is_f64() && !is_version(text) => number.to_string(),
             _ => text.clone(),
         }),
         Node::Null | Node::List(_) | Node::Map(_) => None,
     }
+}
+
+/// True for a number that may be a version: `3.0`.
+fn is_version(number: &str) -> bool {
+    !number.contains(['e', 'E']) && number.split_once('.').is_some_and(|(major, _)| major.len() <= 2)
 }
 
 /// Returns a boolean. The chart tests the value with `if`, which accepts every text that is not empty, but nobody means

@@ -56,6 +56,11 @@ impl Hit {
         self.find(path).unwrap_or_else(empty)
     }
 
+    /// True for `null`, which the API server treats as a missing key.
+    pub fn is_null(&self) -> bool {
+        self.tree.node == Node::Null
+    }
+
     /// Returns the value as text, unless it is empty.
     pub fn value(&self) -> Option<String> {
         helm::text(&self.tree).filter(|text| !text.is_empty())

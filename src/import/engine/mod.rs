@@ -1,18 +1,22 @@
 //! What all importers share: tables of keys, the new values, and the report.
 
 pub mod containers;
+mod documents;
 pub mod draft;
 pub mod helm;
 mod hit;
 pub mod java;
 pub mod layers;
+pub mod pod;
 pub mod recognize;
 pub mod report;
 mod row;
 pub mod scheduling;
+pub mod secrets;
 pub mod write;
 mod writer;
 
+pub use documents::documents;
 pub use hit::{Hit, origin};
 pub use row::{Row, To, row, walk};
 pub use writer::Writer;

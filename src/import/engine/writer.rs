@@ -12,6 +12,8 @@ pub trait Writer {
     const SOURCE: &'static str;
     /// The keys that are converted after all others of their map.
     const LAST: &'static [&'static str] = &[];
+    /// True if the new pods run the images of the old ones.
+    const KEEPS_IMAGES: bool = false;
 
     /// Returns all new values.
     fn draft(&self) -> &Draft;
@@ -35,6 +37,9 @@ pub trait Writer {
 
     /// Records that a key is converted, with all keys below it.
     fn done(&mut self, _hit: &Hit) {}
+
+    /// Returns the name of the Secret for passwords that the source has in variables.
+    fn password_secret(&self) -> String;
 
     /// Returns why a text must not be copied to the values under this name.
     fn objection(&self, _name: &str, _text: &str) -> Option<Fate> {

@@ -4,10 +4,10 @@ use std::mem::{replace, take};
 use serde_json::Value;
 
 use super::names::label;
-use super::{Options, Row, secrets};
+use super::{Options, Row};
 use crate::import::engine::draft::Draft;
 use crate::import::engine::report::{Fate, Line, Report};
-use crate::import::engine::{Hit, Writer, helm, walk};
+use crate::import::engine::{Hit, Writer, helm, secrets, walk};
 use crate::model::component::COMPONENTS;
 use crate::model::part::version::PlatformVersion;
 use crate::values::{Node, Tree};
@@ -153,6 +153,11 @@ impl Conversion {
         self.tell(hit, Fate::Dropped(reason.into()));
     }
 
+    /// Reports a key or an object that has no effect in the source, for this reason, and is left out.
+    pub fn ignore(&mut self, hit: &Hit, reason: &str) {
+        self.tell(hit, Fate::ignored(reason));
+    }
+
     /// Adds a note about the whole import, once.
     pub fn note(&mut self, note: &str) {
         if !self.report.notes.iter().any(|there| there == note) {
@@ -227,6 +232,10 @@ impl Writer for Conversion {
 
     fn done(&mut self, hit: &Hit) {
         self.done.entry(hit.key.clone()).or_default();
+    }
+
+    fn password_secret(&self) -> String {
+        format!("{}-env", self.name)
     }
 
     fn objection(&self, name: &str, text: &str) -> Option<Fate> {

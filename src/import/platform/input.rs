@@ -7,8 +7,8 @@ use kube_verdict::source::{Finding, Findings, Place, Source, excerpt};
 
 use super::{Conversion, Row, To};
 use crate::import::engine::report::{Fate, Line};
-use crate::import::engine::{Hit, Writer, helm, recognize, row};
-use crate::values::{Node, Tree, documents};
+use crate::import::engine::{Hit, Writer, documents, helm, recognize, row};
+use crate::values::{Node, Tree};
 
 /// All documents of all files.
 #[derive(Default)]
@@ -23,7 +23,7 @@ impl Input {
     /// Adds a file. One that is not YAML is an error if the user has named it, and a line of the report if it was found in a
     /// folder.
     pub fn add(&mut self, source: &Arc<Source>, is_named: bool, findings: &mut Findings) {
-        match documents(source) {
+        match documents(source, &mut self.lines) {
             Ok(all) => all.into_iter().for_each(|document| self.unpack(document)),
             Err(broken) if is_named => findings.extend(broken.sorted().into_iter().map(without_text)),
             Err(broken) => self.lines.extend(broken.sorted().into_iter().take(1).filter_map(|finding| {
@@ -134,7 +134,12 @@ impl Object {
 
     /// True unless both objects name a namespace, and these differ.
     pub fn is_beside(&self, other: &Object) -> bool {
-        self.namespace.is_none() || other.namespace.is_none() || self.namespace == other.namespace
+        self.may_be_in(other.namespace.as_deref())
+    }
+
+    /// True unless the object names another namespace than this one.
+    pub fn may_be_in(&self, namespace: Option<&str>) -> bool {
+        self.namespace.as_deref().zip(namespace).is_none_or(|(own, other)| own == other)
     }
 
     fn full_name(&self) -> String {
@@ -156,6 +161,16 @@ impl Conversion {
             }
         }
     }
+}
+
+/// Returns the server to compare namespaces with. One without a namespace is beside all `resources`, unless these name
+/// several: it is then unknown which are its own, so it gets a namespace that none has.
+pub fn placed<'a>(server: &Object, resources: impl Iterator<Item = &'a Object>) -> Object {
+    let mut namespaces = resources.filter_map(|resource| resource.namespace.as_ref());
+    let first = namespaces.next();
+    let is_ambiguous = namespaces.any(|other| Some(other) != first);
+    let unknown = is_ambiguous.then(|| "(unknown)".to_owned());
+    Object { namespace: server.namespace.clone().or(unknown), ..server.clone() }
 }
 
 /// Refuses an object of the API `group` whose kind is damaged. Without it, the others would give another platform.

@@ -1,6 +1,7 @@
 //! Builds a new platform that equals one of an operator or a chart. It runs beside the old one, and gets its data by
 //! mirroring.
 
+pub mod address;
 pub mod authorization;
 mod conversion;
 pub mod expose;
@@ -12,7 +13,6 @@ pub mod pod;
 pub mod process;
 pub mod properties;
 pub mod release;
-pub mod secrets;
 pub mod security;
 mod settle;
 mod sizing;

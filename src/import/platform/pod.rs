@@ -1,9 +1,10 @@
 //! Settings of pods that operators and charts take from Kubernetes.
 
 use super::{Conversion, Row, To};
+pub use crate::import::engine::pod::probe;
 use crate::import::engine::report::Fate;
-use crate::import::engine::{Hit, PATCH_POD, Writer, helm, row, scheduling};
-use crate::values::{Node, join};
+use crate::import::engine::{Hit, PATCH_POD, Writer, helm, pod, row, scheduling};
+use crate::values::Node;
 
 /// The fields that all sources name as a pod does.
 pub const ROWS: &[Row] = &[
@@ -26,30 +27,6 @@ pub const ROWS: &[Row] = &[
     row("hostIPC", To::Feature(PATCH_POD)),
     row("enableServiceLinks", To::Drop("cpgen's pods do not use service links")),
 ];
-
-const PROBE: &[Row] = &[
-    row("initialDelaySeconds", To::Number("initialDelaySeconds")),
-    row("periodSeconds", To::Number("periodSeconds")),
-    row("timeoutSeconds", To::Number("timeoutSeconds")),
-    row("failureThreshold", To::Number("failureThreshold")),
-    row("successThreshold", To::Only("1", PATCH_POD)),
-    row("enabled", To::Drop("cpgen's probes stay on, because rolling updates rely on them")),
-    row("tcpSocket", OWN_CHECK),
-    row("httpGet", OWN_CHECK),
-    row("exec", OWN_CHECK),
-    row("path", OWN_CHECK),
-    row("port", OWN_CHECK),
-];
-
-const OWN_CHECK: To = To::Drop("cpgen's probes have their own checks");
-
-/// Converts the times of a probe.
-pub fn probe(c: &mut Conversion, hit: &Hit, name: &str) {
-    if hit.is_off("enabled") {
-        return c.leave(hit, "cpgen's probes stay on, because rolling updates rely on them");
-    }
-    c.below(&["probes", name], |c| c.walk(&[PROBE], hit));
-}
 
 /// Converts the grace period.
 pub fn grace(c: &mut Conversion, hit: &Hit) {
@@ -119,28 +96,7 @@ pub fn security(c: &mut Conversion, hit: &Hit) {
 
 /// Converts the lists of volumes and of their mounts in the main container.
 pub fn volumes(c: &mut Conversion, parent: &Hit, [volumes, mounts]: [&str; 2]) {
-    const MOUNT: &[Row] = &[
-        row("name", To::Used("")),
-        row("mountPath", To::Text("mountPath")),
-        row("subPath", To::Text("subPath")),
-        row("readOnly", To::Truth("readOnly")),
-    ];
-    for volume in c.list(parent, volumes) {
-        let Some(name) = volume.text("name") else {
-            c.wrong(&volume, "a map with `name`");
-            continue;
-        };
-        for (source, hit) in volume.entries().iter().filter(|(key, _)| key != "name") {
-            c.set(&["volumes", &name, source], helm::json(&hit.tree), volume.origin());
-        }
-        c.tell(&volume, Fate::Mapped(join(&c.path("volumes"), &name)));
-    }
-    for mount in c.list(parent, mounts) {
-        match mount.text("name").filter(|name| c.drafted(&["volumes", name, "mountPath"]).is_none()) {
-            Some(name) => c.below(&["volumes", &name], |c| c.walk(&[MOUNT], &mount)),
-            None => c.open(&mount, "cpgen mounts each volume once; add another entry to `volumes`"),
-        }
-    }
+    pod::volumes(c, parent.get(volumes).as_ref(), parent.get(mounts).as_ref());
 }
 
 /// Sets the number of pods, from `path` or from the source's default. They prefer nodes of their own.

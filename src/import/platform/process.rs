@@ -1,44 +1,27 @@
 //! Environment variables and Java options.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use super::properties::is_of_old_pods;
-use super::{Conversion, secrets};
+use super::Conversion;
+use super::properties::{REMOVAL, REMOVAL_ADVICE, is_of_old_pods};
 use crate::import::engine::report::Fate;
-use crate::import::engine::{Hit, Writer, helm, java};
-use crate::values::join;
+use crate::import::engine::{Hit, Writer, java, pod, secrets};
 
 /// Converts a list of environment variables.
 pub fn env(c: &mut Conversion, hit: &Hit) {
-    if hit.items().is_empty() {
-        c.wrong(hit, "a list");
-    }
-    hit.items().iter().for_each(|item| variable(c, item));
+    pod::env(c, hit, variable);
 }
 
-/// Converts one environment variable.
+/// Converts one environment variable of a source with other images.
 pub fn variable(c: &mut Conversion, hit: &Hit) {
-    let Some(name) = hit.text("name") else { return c.wrong(hit, "a map with `name`") };
-    let value = hit.text("value").unwrap_or_default();
-    let path = join(&c.path("env"), &name);
-    if let Some(from) = hit.get("valueFrom") {
-        c.set(&["env", &name, "valueFrom"], helm::json(&from.tree), hit.origin());
-    } else if name.ends_with("_OPTS") {
-        return java_options(c, hit, &value);
+    let name = hit.text("name").filter(|_| hit.get("valueFrom").is_none()).unwrap_or_default();
+    if name.ends_with("_OPTS") {
+        java_options(c, hit, &hit.text("value").unwrap_or_default());
     } else if ["STRIMZI_", "BITNAMI_"].iter().any(|start| name.starts_with(start)) {
-        return c.leave(hit, "only the old image reads it");
-    } else if secrets::is_secret(&name, &value) {
-        let secret = format!("{}-env", c.name);
-        let from = json!({ "secretKeyRef": { "name": secret, "key": name } });
-        c.set(&["env", &name, "valueFrom"], from, hit.origin());
-        return c
-            .open(hit, format!("{path} reads it from a Secret: put its value into `{secret}`, under the same name"));
-    } else if let Some(fate) = secrets::objection(&name, &value) {
-        return c.tell(hit, fate);
+        c.leave(hit, "only the old image reads it");
     } else {
-        c.set(&["env", &name, "value"], value, hit.origin());
+        pod::variable(c, hit);
     }
-    c.tell(hit, Fate::Mapped(path));
 }
 
 /// Converts a text or a list with Java options.
@@ -57,6 +40,8 @@ pub fn java_options(c: &mut Conversion, hit: &Hit, text: &str) {
         let (name, value) = option.split_once('=').unwrap_or((&option, ""));
         if let Some(fate) = secrets::objection(name, value) {
             c.tell(hit, fate);
+        } else if option.starts_with(REMOVAL) {
+            c.open(hit, REMOVAL_ADVICE);
         } else if is_of_old_pods(c, value) || option.starts_with("-javaagent") {
             c.open(hit, "an option names a file of the old pods; add that with `volumes`, and set it in `jvmOptions`");
         } else if option.starts_with("-XX:+Use") && option.ends_with("GC") && option != "-XX:+UseG1GC" {

@@ -1,15 +1,13 @@
 //! Properties of servers, topics and connectors, in all forms in which sources write them.
 
-use std::collections::HashMap;
-
 use indexmap::IndexMap;
 use kafka_verdict::properties::read;
 use serde_json::json;
 
+use super::Conversion;
 use super::names::label;
-use super::{Conversion, secrets};
 use crate::import::engine::report::Fate;
-use crate::import::engine::{Hit, Writer, helm};
+use crate::import::engine::{Hit, Writer, helm, secrets};
 use crate::values::{Node, Tree, join};
 
 /// Properties by name, with their value and their key in the source.
@@ -83,6 +81,12 @@ impl Settings {
         Some((value, hit))
     }
 
+    /// Leaves out the properties that the source does not pass on, for this reason.
+    pub fn ignore(&mut self, c: &mut Conversion, reason: &str, is_ignored: impl Fn(&str) -> bool) {
+        self.0.iter().filter(|(name, _)| is_ignored(name)).for_each(|(_, (_, hit))| c.ignore(hit, reason));
+        self.0.retain(|name, _| !is_ignored(name));
+    }
+
     /// Writes all properties to `config` of the section.
     pub fn write(&self, c: &mut Conversion) {
         for (name, (value, hit)) in &self.0 {
@@ -120,12 +124,18 @@ const OF_OLD_CLUSTER: [&str; 14] = [
 const OF_OLD_PODS: [&str; 7] =
     ["/mnt/sslcerts", "/mnt/config", "/mnt/secrets", "/opt/kafka/", "/tmp/kafka/", "/bitnami/", "io.strimzi."];
 
+/// With this before a property or a Java option, CFK removes it from its own.
+pub(super) const REMOVAL: &str = "---";
+pub(super) const REMOVAL_ADVICE: &str = "it removes a setting of the operator; check that cpgen does not set it either";
+
 fn property(c: &mut Conversion, hit: &Hit, name: &str, value: &str) {
     let section: Vec<String> = c.section().into_iter().map(str::to_owned).collect();
     let component = section.first().map_or("", String::as_str);
     let path = join(&c.path("configFromSecrets"), name);
     if matches!(component, "kafka" | "kraft") && OF_OLD_CLUSTER.contains(&name) {
         c.leave(hit, "it describes the old cluster; cpgen derives it for the new one");
+    } else if name.starts_with(REMOVAL) {
+        c.open(hit, REMOVAL_ADVICE);
     } else if component == "topics" {
         c.property(hit, name, value.to_owned());
     } else if let Some((secret, key)) = secrets::reference(value) {
@@ -189,22 +199,12 @@ pub fn entry(c: &mut Conversion, hit: &Hit, [section, name]: [&str; 2], code: im
     }
 }
 
-/// Begins an entry of `connectors`. `workers` has the new name of each Connect cluster, and `wanted` is its old one.
-pub fn connector(
-    c: &mut Conversion,
-    hit: &Hit,
-    name: &str,
-    (wanted, workers): (Option<String>, &HashMap<&str, String>),
-    code: impl FnOnce(&mut Conversion),
-) {
-    let only = workers.values().next().filter(|_| workers.len() == 1);
-    let Some(cluster) = wanted.map_or(only, |wanted| workers.get(wanted.as_str())) else {
-        return c.open(hit, "its Connect cluster is not in the input, so it is left out");
-    };
+/// Begins an entry of `connectors`. `cluster` is the new name of its Connect cluster.
+pub fn connector(c: &mut Conversion, hit: &Hit, name: &str, cluster: &str, code: impl FnOnce(&mut Conversion)) {
     c.note("connectors start when you apply: stop the old ones first, or both write to the same systems");
     entry(c, hit, ["connectors", name], |c| {
         if c.has(&["connect", "clusters"]) {
-            c.set(&["connect"], cluster.as_str(), "");
+            c.set(&["connect"], cluster, "");
         }
         code(c);
     });

@@ -68,11 +68,9 @@ pub fn external(c: &mut Conversion, hit: &Hit, security: Security) {
     c.note("the components use the same Kafka and the same ids as the old ones: stop those before you apply");
 }
 
-/// Reports the address under which a component reaches Kafka. `own` begins the host names of the imported cluster.
-pub fn bootstrap(c: &mut Conversion, hit: &Hit, own: &str) {
-    let address = hit.value().unwrap_or_default();
-    let host = address.rsplit("://").next().unwrap_or_default();
-    if host.strip_prefix(own).is_some_and(|rest| rest.is_empty() || rest.starts_with([':', '.', '-'])) {
+/// Reports the address under which a component reaches Kafka. `is_own` is true if it leads to the imported cluster.
+pub fn bootstrap(c: &mut Conversion, hit: &Hit, is_own: bool) {
+    if is_own {
         c.leave(hit, "the component uses kafka.clientListener of the new platform");
     } else {
         c.open(

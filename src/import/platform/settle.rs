@@ -15,11 +15,16 @@ use crate::import::engine::write::write;
 
 const HEADER: &str = "# An imported platform. Comments name the origin of each value.\n";
 
+const MISSING_CLASS: &str = "missing-class";
+
 /// One mistake can hide another, and a check reports a limited number of them.
 const ROUNDS: usize = 12;
 
 /// Maps whose entries a platform can do without.
-const OPTIONAL_ENTRIES: [&str; 10] = [
+const OPTIONAL_ENTRIES: [&str; 13] = [
+    "nodeSelector",
+    "podSecurityContext",
+    "containerSecurityContext",
     "config",
     "env",
     "volumes",
@@ -33,7 +38,16 @@ const OPTIONAL_ENTRIES: [&str; 10] = [
 ];
 
 /// Keys of a component that a platform can do without. None of them protects anything.
-const OPTIONAL: [&str; 11] = [
+const OPTIONAL: [&str; 20] = [
+    "class",
+    "selector",
+    "priorityClass",
+    "tolerations",
+    "affinity",
+    "serviceAccount",
+    "pullSecrets",
+    "pullPolicy",
+    "clusterDomain",
     "heap",
     "size",
     "version",
@@ -59,6 +73,7 @@ impl Conversion {
             let findings = check(&text)?;
             round += 1;
             if round == ROUNDS || !self.withdraw(&findings) {
+                self.name_missing_classes(&findings);
                 self.report.sort();
                 return Ok((Imported { text, report: self.report }, findings));
             }
@@ -73,10 +88,22 @@ impl Conversion {
         }
         let lines = self.draft.lines();
         let mut refused: HashMap<&[&str], String> = HashMap::new();
-        for finding in errors() {
+        // Without a reporter a server only lacks metrics. Other classes may decide about access or formats.
+        let is_reporter = |finding: &&Finding| {
+            let property = line_of(&lines, finding).and_then(|(path, _)| path.last());
+            finding.rule == MISSING_CLASS && property.is_some_and(|name| name.ends_with("reporters"))
+        };
+        for finding in errors().chain(findings.iter().filter(is_reporter)) {
             if let Some(path) = line_of(&lines, finding).and_then(|(path, _)| path.get(..optional(path)?)) {
                 let advice = || format!("{} is left out: {}; {}", path.join("."), finding.sentence, finding.fix);
                 refused.entry(path).or_insert_with(advice);
+            }
+        }
+        // Kubernetes refuses an object, and cannot say which value is the cause.
+        if refused.is_empty() && errors().next().is_some() {
+            for path in lines.iter().filter_map(unfilled) {
+                let advice = "it has a placeholder that a tool fills before the source is applied; set its real value";
+                refused.insert(path, format!("{} is left out: {advice}", path.join(".")));
             }
         }
         let advise = |(path, value): &DraftLine| {
@@ -88,6 +115,16 @@ impl Conversion {
         let paths: Vec<Vec<String>> = refused.keys().map(owned).collect();
         self.draft.remove(&paths.iter().map(Vec::as_slice).collect::<Vec<_>>());
         !paths.is_empty()
+    }
+
+    /// Opens the keys with a class that the new image lacks. They stay in the values.
+    fn name_missing_classes(&mut self, findings: &[Finding]) {
+        let lines = self.draft.lines();
+        let advice = findings.iter().filter(|finding| finding.rule == MISSING_CLASS).filter_map(|finding| {
+            let (_, comment) = line_of(&lines, finding)?.1?;
+            Some((comment.clone(), format!("it is copied, but {}; {}", finding.sentence, finding.fix)))
+        });
+        reopen(&mut self.report, advice);
     }
 
     /// Takes out the ACLs and operations that mean nothing to Kafka. False if there are none.
@@ -114,6 +151,16 @@ impl Conversion {
         reopen(&mut self.report, advice.into_iter());
         has_pruned
     }
+}
+
+/// Returns the optional part of the values that a line belongs to, if it has a placeholder such as `${CLASS}` where
+/// Kubernetes takes only names.
+fn unfilled<'a>((path, value): &'a DraftLine) -> Option<&'a [&'a str]> {
+    const FREE_TEXT: [&str; 5] = ["config", "env", "annotations", "podAnnotations", "jvmOptions"];
+    let text = value.as_ref()?.0.to_string();
+    let has_placeholder = ["$", "{{", "\"<"].iter().any(|start| text.contains(start));
+    let is_free = path.iter().any(|step| FREE_TEXT.contains(step)) || ["users", "schemas"].contains(path.first()?);
+    path.get(..optional(path).filter(|_| has_placeholder && !is_free)?)
 }
 
 fn without_nulls(value: &mut Value) {

@@ -123,8 +123,14 @@ impl Reading {
     /// Returns the error that the files have nothing to convert. `command` prints what is needed.
     pub fn nothing(self, sources: &[Arc<Source>], what: &str, command: &str) -> Findings {
         let mut findings = Findings::default();
-        let sentence = format!("there is no {what} in this text");
-        let finding = Finding::error("nothing-to-import", what, sentence, format!("give it the output of `{command}`"));
+        let (sentence, fix) = match &self.notes[..self.notes.len().min(LISTED)] {
+            [] => (format!("there is no {what} in this text"), format!("give it the output of `{command}`")),
+            notes => (
+                format!("no {what} remains to import: {}", notes.join(". ")),
+                format!("nothing, if this is the whole output of `{command}`"),
+            ),
+        };
+        let finding = Finding::error("nothing-to-import", what, sentence, fix);
         findings.push(match sources.last() {
             Some(source) => finding.at(&Line::at(source, 0).place()),
             None => finding,

@@ -186,7 +186,10 @@ impl User<'_> {
                 excerpt(name)
             ));
             if self.mechanisms.len() > 1 {
-                notes.push(format!("`{}` keeps only its credential for {mechanism}", excerpt(name)));
+                notes.push(format!(
+                    "`{}` keeps only its credential for {mechanism}, and loses SCRAM-SHA-256",
+                    excerpt(name)
+                ));
             }
             let field = if *mechanism == "SCRAM-SHA-256" { "scramSha256" } else { "scramSha512" };
             let at = map([("secret", scalar(secret)), ("key", scalar("password"))]);

@@ -1,9 +1,12 @@
 //! Connect and connectors.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 
-use super::{CLUSTER, workload};
+use kafka_verdict::dialect::strimzi::Config;
+
+use super::{members, workload};
 use crate::import::engine::{Hit, Writer, helm, row};
+use crate::import::platform::address::Target;
 use crate::import::platform::input::Object;
 use crate::import::platform::listeners::Security;
 use crate::import::platform::properties::{self, Settings};
@@ -27,21 +30,21 @@ const WORKERS: &[Row] = &[
     row("tracing", To::Open("add the agent to an image, and set it in `jvmOptions`")),
 ];
 
+/// The properties of workers that later versions of the resource have as fields.
+const FIELDS: [(&str, &str); 4] = [
+    ("group.id", "groupId"),
+    ("config.storage.topic", "configStorageTopic"),
+    ("offset.storage.topic", "offsetStorageTopic"),
+    ("status.storage.topic", "statusStorageTopic"),
+];
+
 const CONNECTOR: &[Row] = &[
     row("class", To::Property("connector.class")),
     row("tasksMax", To::Property("tasks.max")),
     row("state", To::Text("state")),
     row("pause", To::Code(pause)),
     row("autoRestart.maxRestarts", To::Drop("the Job restarts a failed connector once in each run")),
-    row("config", To::Code(properties::convert)),
 ];
-
-/// True if the workers use this cluster.
-pub fn uses(connect: &Object, kafka: &Object) -> bool {
-    let bootstrap = connect.spec.text("bootstrapServers").unwrap_or_default();
-    let has_namespace = kafka.namespace.as_ref().is_some_and(|namespace| bootstrap.contains(&format!(".{namespace}")));
-    bootstrap.starts_with(&format!("{}-kafka-", kafka.name)) && (has_namespace || connect.is_beside(kafka))
-}
 
 /// Returns the group id of the workers.
 pub fn group(connect: &Object) -> String {
@@ -49,12 +52,13 @@ pub fn group(connect: &Object) -> String {
     connect.spec.text("groupId").or_else(in_config).unwrap_or_else(|| "connect-cluster".into())
 }
 
-/// Converts a KafkaConnect, and returns the name by which connectors refer to it.
-pub fn workers(c: &mut Conversion, connect: &Object, kafka: Option<&Object>) -> String {
+/// Converts a KafkaConnect, and returns the name by which connectors refer to it. `target` is `None` without a Kafka in
+/// the input.
+pub fn workers(c: &mut Conversion, connect: &Object, target: Option<Target>) -> String {
     let (spec, section) = (&connect.spec, names::cluster(c, "connect", &connect.name));
     let bootstrap = spec.part("bootstrapServers");
-    match kafka {
-        Some(kafka) => security::bootstrap(c, &bootstrap, &format!("{}-kafka", kafka.name)),
+    match target {
+        Some(target) => security::bootstrap(c, &bootstrap, target == Target::Server),
         None => {
             let security = of_client(c, spec);
             security::external(c, &bootstrap, security);
@@ -64,8 +68,10 @@ pub fn workers(c: &mut Conversion, connect: &Object, kafka: Option<&Object>) -> 
     c.within(&names::steps(&section), |c| {
         pod::replicas(c, spec, "replicas", 3);
         external_volumes(c, spec);
-        let mut settings = Settings::default();
-        settings.read(c, spec, "config");
+        let mut settings = super::config(c, spec, Config::Connect);
+        let has_field =
+            |name: &str| FIELDS.iter().any(|(property, field)| *property == name && spec.get(field).is_some());
+        settings.ignore(c, "Strimzi takes the field of the resource instead", has_field);
         if let Some((group, hit)) = settings.take(c, "group.id", "groupId") {
             c.set(&["groupId"], group, hit.origin());
         }
@@ -147,14 +153,17 @@ fn providers(c: &mut Conversion, settings: &mut Settings) {
     }
 }
 
-/// Converts the connectors. `workers` has the new name of each KafkaConnect.
-pub fn connectors(c: &mut Conversion, connectors: &[&Object], workers: &HashMap<&str, String>) {
+/// Converts the connectors. `workers` are the imported KafkaConnects, each with its new name.
+pub fn connectors(c: &mut Conversion, connectors: &[&Object], workers: &[(&Object, String)]) {
     for connector in connectors {
-        properties::connector(c, &connector.hit, &connector.name, (connector.label(CLUSTER), workers), |c| {
+        let Some((_, cluster)) = members::workers_of(connector, workers) else { continue };
+        properties::connector(c, &connector.hit, &connector.name, cluster, |c| {
             let spec = &connector.spec;
             c.used(spec, "autoRestart.enabled", "autoRestart");
             c.set(&["autoRestart"], spec.find("autoRestart").is_some() && !spec.is_off("autoRestart.enabled"), "");
+            let settings = super::config(c, spec, Config::Connector);
             c.walk(&[CONNECTOR], spec);
+            settings.write(c);
         });
     }
 }

@@ -27,9 +27,6 @@ const USER: &[Row] = &[
 
 /// Converts a KafkaTopic.
 pub fn topic(c: &mut Conversion, topic: &Object) {
-    if topic.annotation("strimzi.io/managed").as_deref() == Some("false") {
-        return c.leave(&topic.hit, "Strimzi does not manage it either");
-    }
     let name = topic.spec.text("topicName").unwrap_or_else(|| topic.name.clone());
     properties::entry(c, &topic.hit, ["topics", &name], |c| c.walk(&[TOPIC], &topic.spec));
 }
@@ -46,7 +43,7 @@ pub fn user(c: &mut Conversion, user: &Object) {
             (Some("tls"), _) => {
                 c.open(
                     &kind,
-                    "cpgen issues no certificates: add the old clients CA to `ca.crt`, and plan their renewal",
+                    "its certificate is from the old clients CA: add that CA to `ca.crt`, and plan their renewal",
                 );
             }
             (Some("scram-sha-512"), Some(from)) => {
@@ -68,9 +65,6 @@ pub fn user(c: &mut Conversion, user: &Object) {
 /// Converts all ACLs or none: without one that denies, the others would allow too much.
 fn acls(c: &mut Conversion, spec: &Hit) {
     let Some(hit) = spec.get("authorization.acls") else { return };
-    if c.has(&["kafka", "listeners"]) && !c.has(&["kafka", "authorization"]) {
-        return c.open(&hit, "the Kafka has no `authorization`, so ACLs have no effect and are left out; add it first");
-    }
     let rules = hit.items();
     match rules.iter().map(|rule| acl(rule).ok_or(&rule.key)).collect::<Result<Vec<_>, _>>() {
         Ok(all) if !all.is_empty() => c.map(&hit, "acls", all),

@@ -1,8 +1,11 @@
 //! Listeners and authorization.
 
+use kafka_verdict::dialect::strimzi::OF_LISTENERS;
+
 use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, Writer, helm, row};
 use crate::import::platform::authorization::Authorization;
+use crate::import::platform::expose::Limits;
 use crate::import::platform::input::Object;
 use crate::import::platform::listeners::{Listener, Listeners, Security};
 use crate::import::platform::properties::Settings;
@@ -21,6 +24,8 @@ const CONFIGURATION: &[Row] = &[
     row("bootstrap.alternativeNames", To::Open("add these names to the new certificate")),
     row("bootstrap.annotations", PATCH),
     row("bootstrap.labels", PATCH),
+    row("perBrokerAnnotationsTemplate", PATCH),
+    row("perBrokerLabelsTemplate", PATCH),
     row("bootstrap.loadBalancerIP", PATCH),
     row("externalTrafficPolicy", PATCH),
     row("finalizers", PATCH),
@@ -29,11 +34,13 @@ const CONFIGURATION: &[Row] = &[
 ];
 
 /// Converts the listeners and the authorization of a cluster.
-pub fn convert(c: &mut Conversion, kafka: &Object, settings: &mut Settings) {
+pub fn convert(c: &mut Conversion, kafka: &Object, pools: &[&Object], settings: &mut Settings) {
     let brokers = kafka.spec.part("kafka");
     let mut between = Listener::new(c, "replication", 9091, &kafka.hit.implied("listener between brokers"));
     between.security = Security::MTLS;
     let mut clients = Vec::new();
+    let sections = pools.iter().map(|pool| &pool.spec).chain([&brokers]);
+    let templates: Vec<Hit> = sections.filter_map(|section| section.get("template")).collect();
     // Up to v1beta1, listeners are a map with three fixed names.
     for (name, hit) in brokers.part("listeners").entries() {
         let (port, has_tls) = match name.as_str() {
@@ -42,20 +49,32 @@ pub fn convert(c: &mut Conversion, kafka: &Object, settings: &mut Settings) {
             _ => (9094, !hit.is_off("tls")),
         };
         c.tell(&hit.implied("port"), Fate::Mapped(format!("kafka.listeners, on port {port}")));
-        clients.push(listener(c, &hit, (&name, port, has_tls)));
+        clients.push(listener(c, &hit, (&name, port, has_tls), &templates));
     }
     if clients.is_empty() {
         for hit in c.list(&brokers, "listeners") {
             let name = c.text(&hit, "name", "listeners").unwrap_or_default();
             let port = c.number(&hit, "port", "listeners").unwrap_or(9092);
-            clients.push(listener(c, &hit, (&name, port, hit.is_on("tls"))));
+            clients.push(listener(c, &hit, (&name, port, hit.is_on("tls")), &templates));
         }
     }
+    clients.iter().for_each(|listener| rename_properties(listener, settings));
     let authorization = brokers.get("authorization").map(|hit| authorization(c, hit, settings));
     Listeners { between, clients, authorization }.write(c);
 }
 
-fn listener(c: &mut Conversion, hit: &Hit, (name, port, has_tls): (&str, u64, bool)) -> Listener {
+/// In the properties of brokers, Strimzi calls a listener `NAME-PORT`.
+fn rename_properties(listener: &Listener, settings: &mut Settings) {
+    for property in OF_LISTENERS {
+        let old = format!("listener.name.{}-{}.{property}", listener.old, listener.port);
+        if let Some(setting) = settings.0.shift_remove(&old) {
+            settings.0.insert(format!("listener.name.{}.{property}", listener.name), setting);
+        }
+    }
+}
+
+/// `templates` are those of the cluster and of its pools.
+fn listener(c: &mut Conversion, hit: &Hit, (name, port, has_tls): (&str, u64, bool), templates: &[Hit]) -> Listener {
     let mut listener = Listener::new(c, name, port, hit);
     let mut security = Security { has_tls, ..Security::default() };
     c.within(&listener.section(), |c| {
@@ -71,7 +90,7 @@ fn listener(c: &mut Conversion, hit: &Hit, (name, port, has_tls): (&str, u64, bo
             restrict(c, &peers);
         }
         let configuration = hit.first(&["configuration", "overrides"]).unwrap_or_else(|| hit.part("configuration"));
-        outside(c, hit, &configuration);
+        outside(c, hit, &configuration, templates);
         c.walk(&[CONFIGURATION], &configuration);
         c.walk(&[], hit);
     });
@@ -85,11 +104,11 @@ fn restrict(c: &mut Conversion, peers: &Hit) {
     all.extend(peers.items().iter().map(|peer| helm::json(&peer.tree)));
     c.draft.set(&["kafka", "networkPolicy", "enabled"], true, peers.origin());
     c.draft.set(&path, all, peers.origin());
-    c.open(peers, "kafka.networkPolicy has one list for all listeners, and leaves exposed ones open; check it");
+    c.open(peers, "kafka.networkPolicy has one list for all listeners; check it");
 }
 
 /// Converts the type of a listener, and the addresses of its brokers.
-fn outside(c: &mut Conversion, listener: &Hit, configuration: &Hit) {
+fn outside(c: &mut Conversion, listener: &Hit, configuration: &Hit, templates: &[Hit]) {
     let kind = listener.part("type");
     let way = match c.text(listener, "type", "expose").as_deref() {
         None | Some("internal") => return,
@@ -103,25 +122,27 @@ fn outside(c: &mut Conversion, listener: &Hit, configuration: &Hit) {
     };
     let to = format!("expose.{way}");
     let (mut ports, mut hosts) = (Vec::new(), Vec::new());
-    for broker in c.list(configuration, "brokers") {
-        let id = c.number(&broker, "broker", &to).unwrap_or_default();
-        ports.extend(c.number(&broker, "nodePort", &to).map(|port| (id, port)));
-        let names = ["advertisedHost", "host"].map(|key| c.text(&broker, key, &to));
-        let dns = broker.tree.get(&["annotations", "external-dns.alpha.kubernetes.io/hostname"]).and_then(helm::text);
+    let brokers = c.list(configuration, "brokers");
+    for broker in &brokers {
+        let id = c.number(broker, "broker", &to).unwrap_or_default();
+        ports.extend(c.number(broker, "nodePort", &to).map(|port| (id, port)));
+        let names = ["advertisedHost", "host"].map(|key| c.text(broker, key, &to));
+        let dns = broker.tree.get(&["annotations", expose::DNS_NAME]).and_then(helm::text);
         let dns = dns.map(|name| name.trim_end_matches('.').to_owned());
         hosts.extend(names.into_iter().flatten().chain(dns).next().map(|host| (id, host)));
-        const BROKER: &[Row] = &[
-            row("annotations", To::Open("set `annotations` in `expose`, with `{id}` for the broker")),
-            row("advertisedPort", To::Open("set it in `advertise` of kafka.brokers")),
-            row("labels", PATCH),
-            row("loadBalancerIP", PATCH),
-        ];
-        c.walk(&[BROKER], &broker);
     }
-    let templates = ["advertisedHostTemplate", "hostTemplate"].map(|key| c.text(configuration, key, &to));
-    let template = templates.into_iter().flatten().next().map(|text| text.replace("{nodeId}", "{id}"));
+    let patterns = ["advertisedHostTemplate", "hostTemplate"].map(|key| c.text(configuration, key, &to));
+    let template = patterns.into_iter().flatten().next().map(|text| text.replace("{nodeId}", "{id}"));
     let host = template.filter(|text| !text.contains("{nodePodName}")).or_else(|| expose::pattern(&hosts));
-    if way == "nodePort" {
+    let mut limits = Limits { others: listener.get("networkPolicyPeers").into_iter().collect(), ..Limits::default() };
+    if way != "nodePort" {
+        add_limits(&mut limits, way, configuration, templates);
+        if expose::hosts(c, &kind, way, host, &limits) {
+            c.below(&["expose", way], |c| balanced(c, configuration, way));
+        } else if let Some(ranges) = configuration.get("loadBalancerSourceRanges") {
+            c.open(&ranges, "set them as `sourceRanges` when you expose the listener");
+        }
+    } else if limits.copy(c, &kind, way) {
         ports.sort_unstable();
         expose::node_ports(c, &kind, &ports.iter().map(|(_, port)| *port).collect::<Vec<_>>());
         if let Some(port) = c.number(configuration, "bootstrap.nodePort", &to) {
@@ -132,11 +153,49 @@ fn outside(c: &mut Conversion, listener: &Hit, configuration: &Hit) {
             None if hosts.is_empty() => {}
             None => c.open(&kind, "the hosts follow no pattern; set each in `advertise` of kafka.brokers"),
         }
-    } else if expose::hosts(c, &kind, way, host) {
-        c.below(&["expose", way], |c| balanced(c, configuration, way));
-    } else if let Some(ranges) = configuration.get("loadBalancerSourceRanges") {
-        c.open(&ranges, "set them as `sourceRanges` when you expose the listener");
     }
+    const BROKER: &[Row] = &[
+        row("annotations", To::Open("set `annotations` in `expose`, with `{id}` for the broker")),
+        row("advertisedPort", To::Open("set it in `advertise` of kafka.brokers")),
+        row("labels", PATCH),
+        row("loadBalancerIP", PATCH),
+    ];
+    brokers.iter().for_each(|broker| c.walk(&[BROKER], broker));
+}
+
+/// Adds what the listener and the templates set on the objects that clients outside connect to.
+fn add_limits(limits: &mut Limits, way: &str, configuration: &Hit, templates: &[Hit]) {
+    let objects = match way {
+        "ingress" => ["perPodIngress", "externalBootstrapIngress"],
+        "route" => ["perPodRoute", "externalBootstrapRoute"],
+        _ => ["perPodService", "externalBootstrapService"],
+    };
+    let [of_brokers, of_bootstrap] =
+        objects.map(|key| templates.iter().filter_map(|all| all.get(key)).collect::<Vec<_>>());
+    let (brokers, bootstrap) = (configuration.part("brokers").items(), configuration.part("bootstrap"));
+    let annotations = |object: &Hit| object.get("metadata.annotations");
+    // If pools differ, the annotations of one would hold for all.
+    let mut of_pools = of_brokers.iter().filter_map(annotations);
+    limits.annotations.extend(of_pools.next());
+    let first = limits.annotations.first().map(|first| helm::json(&first.tree));
+    let (same, differing): (Vec<Hit>, Vec<Hit>) = of_pools.partition(|other| Some(helm::json(&other.tree)) == first);
+    limits.annotations.extend(same);
+    limits.others.extend(differing);
+    if let Some(template) = configuration.get("perBrokerAnnotationsTemplate") {
+        let has_variables =
+            helm::json(&template.tree).as_object().into_iter().flatten().any(|(name, value)| {
+                name != expose::DNS_NAME && value.as_str().is_some_and(|text| text.contains("{node"))
+            });
+        if has_variables { &mut limits.others } else { &mut limits.annotations }.push(template);
+    }
+    limits.of_brokers.extend(brokers.iter().map(|broker| broker.part("annotations")));
+    limits.of_bootstrap.extend(of_bootstrap.iter().filter_map(annotations).chain(bootstrap.get("annotations")));
+    let of_templates = of_brokers.iter().chain(&of_bootstrap);
+    limits
+        .others
+        .extend(of_templates.filter_map(|object| object.first(&["metadata.labels", "loadBalancerSourceRanges"])));
+    limits.others.extend(brokers.iter().chain([&bootstrap]).filter_map(|object| object.get("labels")));
+    limits.others.extend(configuration.get("perBrokerLabelsTemplate"));
 }
 
 fn balanced(c: &mut Conversion, configuration: &Hit, way: &str) {

@@ -3,16 +3,19 @@
 mod connect;
 mod entities;
 mod listeners;
+mod members;
 mod nodes;
 mod workload;
 
 use std::collections::HashSet;
 
+use kafka_verdict::dialect::strimzi::{self, Config};
 use kube_verdict::source::Findings;
 
 use super::engine::report::Fate;
 use super::engine::{Hit, Writer, row};
-use super::platform::input::{Input, Object, check_kinds, choose};
+use super::platform::address::Target;
+use super::platform::input::{Input, Object, check_kinds, choose, placed};
 use super::platform::properties::{self, Settings};
 use super::platform::{Conversion, Options, Row, To, pod, security, version};
 
@@ -21,7 +24,9 @@ const GROUP: &str = "kafka.strimzi.io";
 /// The label by which a resource names its cluster.
 const CLUSTER: &str = "strimzi.io/cluster";
 
-const CA: To = To::Open("cpgen has no CA and renews no certificate; use cert-manager");
+const CA: To = To::Open(
+    "the new platform gets CAs of its own: make them with `cpgen secrets`, or set `security.issuer` for cert-manager",
+);
 
 /// `spec` of a Kafka.
 const ROWS: &[Row] = &[
@@ -54,40 +59,42 @@ pub fn convert(input: &Input, options: &Options) -> Result<Conversion, Findings>
     };
     let mut conversion = Conversion::new(options, &first.name, first.namespace.clone(), input.lines.clone());
     let c = &mut conversion;
-    let members = |c: &mut Conversion, kind: &str| -> Vec<&Object> {
-        let is_member = |one: &&Object| {
-            let is_named = |kafka: &Object| one.label(CLUSTER).is_none_or(|name| name == kafka.name);
-            kafka.is_none_or(|kafka| is_named(kafka) && (clusters.len() == 1 || one.is_beside(kafka)))
-        };
-        let (own, others): (Vec<_>, Vec<_>) = of_kind(kind).into_iter().partition(is_member);
-        for other in others {
-            c.open(
-                &other.hit,
-                "its label `strimzi.io/cluster` or its namespace is another cluster's, so it is left out",
-            );
-        }
-        own
+    let is_labelled = |resource: &&Object| resource.label(CLUSTER).is_some_and(|name| name == first.name);
+    let located = kafka.map(|kafka| placed(kafka, objects.iter().filter(is_labelled)));
+    let kafka = located.as_ref();
+    let applied = |c: &mut Conversion, kind: &str, ignored: &dyn Fn(&Object) -> Option<String>| {
+        let mut resources = of_kind(kind);
+        resources.retain(|resource| ignored(resource).map(|reason| c.ignore(&resource.hit, &reason)).is_none());
+        resources
     };
     match kafka {
         Some(kafka) => {
-            let pools = members(c, "KafkaNodePool");
+            let pools = applied(c, "KafkaNodePool", &|pool| members::ignored_pool(pool, kafka));
             cluster(c, kafka, &pools)?;
         }
         None => set_version(c, &first.spec.part("version"), false),
     }
     let (mut workers, mut groups) = (Vec::new(), HashSet::new());
-    for one in connects {
-        if clusters.len() > 1 && !kafka.is_some_and(|kafka| connect::uses(one, kafka)) {
-            c.leave(&one.hit, "it uses another cluster");
-        } else if !groups.insert(connect::group(one)) {
-            c.open(&one.hit, "an earlier KafkaConnect has the same group id, so this one is left out; give it its own");
+    for resource in connects {
+        // With one cluster in the input, an unknown address may be its address for clients outside.
+        let target = kafka.map(|kafka| members::used_by(resource, kafka));
+        if target == Some(Target::Namesake) || target == Some(Target::Other) && clusters.len() > 1 {
+            c.ignore(&resource.hit, "it uses another cluster");
+        } else if !groups.insert(connect::group(resource)) {
+            let advice = "an earlier KafkaConnect has the same group id, so this one is left out; give it its own";
+            c.open(&resource.hit, advice);
         } else {
-            workers.push((one.name.as_str(), connect::workers(c, one, kafka)));
+            workers.push((resource, connect::workers(c, resource, target)));
         }
     }
-    connect::connectors(c, &of_kind("KafkaConnector"), &workers.into_iter().rev().collect());
-    members(c, "KafkaTopic").iter().for_each(|topic| entities::topic(c, topic));
-    members(c, "KafkaUser").iter().for_each(|user| entities::user(c, user));
+    let connectors = applied(c, "KafkaConnector", &|connector| members::ignored_connector(connector, &workers));
+    connect::connectors(c, &connectors, &workers);
+    let ignored = |entity: &Object| match kafka {
+        Some(kafka) => members::ignored_entity(entity, kafka),
+        None => members::ignored_without_kafka(entity, first),
+    };
+    applied(c, "KafkaTopic", &ignored).iter().for_each(|topic| entities::topic(c, topic));
+    applied(c, "KafkaUser", &ignored).iter().for_each(|user| entities::user(c, user));
     for object in objects.iter().filter(|one| one.group == GROUP) {
         others(c, object, kafka);
     }
@@ -112,6 +119,14 @@ fn others(c: &mut Conversion, object: &Object, kafka: Option<&Object>) {
     }
 }
 
+/// Returns the properties in the `config` of a section that Strimzi passes on.
+fn config(c: &mut Conversion, section: &Hit, kind: Config) -> Settings {
+    let mut settings = Settings::default();
+    settings.read(c, section, "config");
+    settings.ignore(c, "Strimzi ignores this property in `config`", |name| strimzi::ignores(kind, name));
+    settings
+}
+
 fn set_version(c: &mut Conversion, hit: &Hit, had_kraft: bool) {
     let version = hit.value().and_then(|text| version::of_kafka(&text));
     version::set(c, hit, version, had_kraft);
@@ -123,15 +138,17 @@ fn cluster(c: &mut Conversion, kafka: &Object, pools: &[&Object]) -> Result<(), 
     let had_kraft = zookeeper.is_none() || kafka.annotation("strimzi.io/kraft").as_deref() == Some("enabled");
     let version = kafka.hit.first(&["spec.kafka.version", "status.kafkaVersion"]);
     set_version(c, &version.unwrap_or_else(|| brokers.implied("version")), had_kraft);
+    if kafka.annotation("strimzi.io/pause-reconciliation").as_deref() == Some("true") {
+        c.open(&kafka.hit.implied("pause"), "its reconciliation is paused: check that the cluster has these settings");
+    }
     nodes::convert(c, kafka, pools)?;
     if let Some(hit) = &zookeeper {
         version::zookeeper(c, hit, |c| nodes::zookeeper(c, hit));
     }
     security::quorum(c, &kafka.hit.implied("mTLS of the quorum"));
     c.within(&["kafka"], |c| {
-        let mut settings = Settings::default();
-        settings.read(c, &brokers, "config");
-        listeners::convert(c, kafka, &mut settings);
+        let mut settings = config(c, &brokers, Config::Kafka);
+        listeners::convert(c, kafka, pools, &mut settings);
         settings.write(c);
         properties::kafka_defaults(c);
         // Both are on as soon as they are there, also as `{}`.

@@ -1,11 +1,12 @@
 //! Node pools, ZooKeeper, and their disks.
 
+use kafka_verdict::dialect::strimzi::Config;
 use kube_verdict::source::{Finding, Findings};
 
 use super::workload;
 use crate::import::engine::{Hit, Writer, row};
 use crate::import::platform::input::{Object, refusal};
-use crate::import::platform::{Conversion, Row, To, names, pod, properties};
+use crate::import::platform::{Conversion, Row, To, names, pod};
 
 /// The keys of `spec.kafka` that count for each pool without its own.
 const INHERITED: [&str; 3] = ["resources", "jvmOptions", "template"];
@@ -104,10 +105,10 @@ fn nodes(c: &mut Conversion, pool: &Object, shared: &Hit, names: Option<&[&str]>
 
 /// Converts `spec.zookeeper`.
 pub fn zookeeper(c: &mut Conversion, hit: &Hit) {
-    const ZOOKEEPER: &[Row] = &[row("config", To::Code(properties::convert))];
     pod::replicas(c, hit, "replicas", 3);
     disks(c, hit, Some(&["data", "log"]));
-    c.walk(&[ZOOKEEPER, workload::ROWS, pod::ROWS], hit);
+    super::config(c, hit, Config::ZooKeeper).write(c);
+    c.walk(&[workload::ROWS, pod::ROWS], hit);
 }
 
 /// Converts `storage`. If the component has disks with fixed `names`, each is like the first one of the source.

@@ -8,6 +8,7 @@ use crate::import::platform::{Conversion, Row, To, pod, process};
 
 const METRICS: To = To::Open("cpgen's JMX exporter has its own rules; for the old metric names, set `exporter.rules`");
 const OWN: To = To::Drop("it is for an object or a container that cpgen does not have");
+const OUTSIDE: To = To::Open("listeners of this type get its annotations in `expose`; set the rest with `patches`");
 
 /// The keys beside those of a pod.
 pub const ROWS: &[Row] = &[
@@ -29,6 +30,12 @@ const TEMPLATE: &[Row] = &[
     row("apiService.metadata.annotations", To::Texts("service.annotations")),
     row("apiService.metadata.labels", To::Texts("service.labels")),
     row("persistentVolumeClaim", To::Open("set `labels` and `annotations` of each disk in `storage`")),
+    row("perPodService", OUTSIDE),
+    row("perPodIngress", OUTSIDE),
+    row("perPodRoute", OUTSIDE),
+    row("externalBootstrapService", OUTSIDE),
+    row("externalBootstrapIngress", OUTSIDE),
+    row("externalBootstrapRoute", OUTSIDE),
     row("podSet", OWN),
     row("initContainer", OWN),
     row("clusterRoleBinding", OWN),

@@ -67,7 +67,7 @@ spec:
 ---
 apiVersion: kafka.strimzi.io/v1beta2
 kind: KafkaConnect
-metadata: { name: ferry }
+metadata: { name: ferry, annotations: { strimzi.io/use-connector-resources: "true" } }
 spec:
   replicas: 2
   bootstrapServers: harbor-kafka-bootstrap:9092

@@ -2,14 +2,14 @@
 
 use kube_verdict::source::visible;
 
+use crate::import::cp_helm_charts::containers;
 use crate::import::cp_helm_charts::environment::{self, JMX};
 use crate::import::cp_helm_charts::heap::{self, heap};
 use crate::import::cp_helm_charts::part::{Part, Row, To};
 use crate::import::cp_helm_charts::release::{Release, is_known, minor};
-use crate::import::cp_helm_charts::{probes, volumes};
 use crate::import::engine::draft::Draft;
 use crate::import::engine::report::{Fate, Report};
-use crate::import::engine::{Hit, Writer, helm, row, scheduling};
+use crate::import::engine::{Hit, Writer, helm, pod, row, scheduling};
 use crate::values::Tree;
 
 const SIDECAR: &str = "the exporter runs inside the process and has no container of its own";
@@ -49,21 +49,28 @@ pub const ROWS: &[Row] = &[
     row("serviceAccountName", To::Text("serviceAccount.name")),
     row("serviceMonitor", To::Code(monitor)),
     row("prometheus.serviceMonitor", To::Code(monitor)),
-    row("livenessProbe", To::Code(probes::liveness)),
-    row("readinessProbe", To::Code(probes::readiness)),
-    row("startupProbe", To::Code(probes::startup)),
-    row("volumes", To::Code(volumes::volumes)),
+    row("livenessProbe", To::Code(|part, hit| pod::probe(part, hit, "liveness"))),
+    row("readinessProbe", To::Code(|part, hit| pod::probe(part, hit, "readiness"))),
+    row("startupProbe", To::Code(|part, hit| pod::probe(part, hit, "startup"))),
+    row("volumes", To::Code(|part, hit| pod::volumes(part, Some(hit), part.get("volumeMounts").as_ref()))),
     row("extraVolumes", To::Drop("write it as `volumes`, as the chart of Connect has them")),
-    row("volumeMounts", To::Code(volumes::mounts)),
-    row("initContainers", To::Code(volumes::init_containers)),
-    row("extraContainers", To::Code(volumes::sidecars)),
-    row("sidecars", To::Code(volumes::sidecars)),
-    row("env", To::Code(volumes::env)),
-    row("extraEnv", To::Code(volumes::env)),
-    row("envFromSecret", To::Code(volumes::env_from_secret)),
+    row("volumeMounts", To::Code(mounts)),
+    row("initContainers", To::Code(containers::init_containers)),
+    row("extraContainers", To::Code(containers::sidecars)),
+    row("sidecars", To::Code(containers::sidecars)),
+    row("env", To::Code(|part, hit| pod::env(part, hit, pod::variable))),
+    row("extraEnv", To::Code(|part, hit| pod::env(part, hit, pod::variable))),
+    row("envFromSecret", To::Code(containers::env_from_secret)),
     row("podDisruptionBudget.enabled", To::Truth("disruptionBudget.enabled")),
     row("podDisruptionBudget.maxUnavailable", To::Number("disruptionBudget.maxUnavailable")),
 ];
+
+/// Reports `volumeMounts` without volumes. Otherwise they are converted with those.
+fn mounts(part: &mut Part, hit: &Hit) {
+    if part.get("volumes").is_none() {
+        pod::volumes(part, None, Some(hit));
+    }
+}
 
 /// Converts `imageTag`. For Confluent's images, this is a version of Confluent Platform.
 fn tag(part: &mut Part, hit: &Hit) {

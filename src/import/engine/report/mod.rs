@@ -53,6 +53,11 @@ pub enum Fate {
 }
 
 impl Fate {
+    /// The result for a key that has no effect in the source. Its author may believe otherwise, so it is open.
+    pub(crate) fn ignored(reason: &str) -> Fate {
+        Fate::Open(format!("{reason}, so it is left out"))
+    }
+
     /// Returns the word for this result in reports.
     pub fn word(&self) -> &'static str {
         match self {

@@ -1,0 +1,73 @@
+//! An import never makes a private load balancer public.
+
+use serde_json::Value;
+
+use super::in_force::{of_cfk, strimzi};
+use super::platform::New;
+
+const KEY: &str = "service.beta.kubernetes.io/azure-load-balancer-internal";
+const PRIVATE: &str = "{ service.beta.kubernetes.io/azure-load-balancer-internal: 'true' }";
+
+/// Returns for each load balancer whether it is private.
+fn balancers(new: &New) -> Vec<bool> {
+    let is_balancer = |object: &&Value| object["spec"]["type"] == "LoadBalancer";
+    new.objects.iter().filter(is_balancer).map(|service| service["metadata"]["annotations"][KEY] == "true").collect()
+}
+
+#[track_caller]
+fn stays_private(new: &New) {
+    let balancers = balancers(new);
+    assert!(balancers.len() >= 3 && balancers.iter().all(|is_private| *is_private), "{balancers:?} {:#}", new.report);
+}
+
+#[track_caller]
+fn is_not_exposed(new: &New) {
+    assert!(balancers(new).is_empty(), "{:#}", new.values);
+    new.is_open("", "not exposed yet");
+}
+
+#[test]
+fn strimzi_listeners_keep_their_limits_or_stay_inside() {
+    let import = |configuration: &str, more: &str| {
+        let configuration = format!("advertisedHostTemplate: 'b{{nodeId}}.example.com', {configuration}");
+        let listener =
+            format!("name: out, port: 9094, type: loadbalancer, tls: true, configuration: {{ {configuration} }}");
+        New::of("strimzi", &strimzi(&format!("listeners: [{{ {listener} }}], {more}")), &[])
+    };
+    let brokers = |count: u32| {
+        let broker = |id| format!("{{ broker: {id}, annotations: {PRIVATE} }}");
+        format!("brokers: [{}]", (0..count).map(broker).collect::<Vec<_>>().join(", "))
+    };
+    stays_private(&import(&brokers(3), ""));
+    stays_private(&import(&format!("{}, bootstrap: {{ annotations: {PRIVATE} }}", brokers(3)), ""));
+    stays_private(&import("", &format!("template: {{ perPodService: {{ metadata: {{ annotations: {PRIVATE} }} }} }}")));
+    is_not_exposed(&import(&brokers(1), ""));
+    is_not_exposed(&import(&format!("bootstrap: {{ annotations: {PRIVATE} }}"), ""));
+    is_not_exposed(&import("", "template: { perPodService: { metadata: { labels: { pool: private } } } }"));
+}
+
+#[test]
+fn bitnami_services_keep_their_limits_or_stay_inside() {
+    let import = |service: &str, more: &str| {
+        let names = "loadBalancerNames: [b0.example.com, b1.example.com, b2.example.com]";
+        let access = format!("enabled: true, controller: {{ service: {{ type: LoadBalancer, {names}, {service} }} }}");
+        New::of("bitnami", &format!("externalAccess: {{ {access} }}\n{more}"), &[])
+    };
+    stays_private(&import(&format!("annotations: {PRIVATE}"), ""));
+    stays_private(&import(&format!("loadBalancerAnnotations: [{PRIVATE}, {PRIVATE}, {PRIVATE}]"), ""));
+    stays_private(&import("", &format!("commonAnnotations: {PRIVATE}")));
+    is_not_exposed(&import(&format!("loadBalancerAnnotations: [{PRIVATE}]"), ""));
+    let with_class = import("loadBalancerClass: private", "");
+    assert_eq!(with_class.values["kafka"]["listeners"]["external"]["expose"]["loadBalancer"]["class"], "private");
+}
+
+#[test]
+fn cfk_services_keep_their_limits_or_stay_inside() {
+    let import = |balancer: &str| {
+        let access = format!("type: loadBalancer, loadBalancer: {{ domain: example.com, {balancer} }}");
+        let spec = format!("replicas: 3, listeners: {{ external: {{ externalAccess: {{ {access} }} }} }}");
+        New::of("cfk", &of_cfk("Kafka", "name: kafka", &spec), &[])
+    };
+    stays_private(&import(&format!("annotations: {PRIVATE}")));
+    is_not_exposed(&import("labels: { pool: private }"));
+}
