@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
+use std::time::Instant;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -22,6 +23,7 @@ use crate::support::platform::profiles;
 pub const CASES: &[Case] = &[
     Case { name: "helm::presets", shape: Shape::ControlPlane, when: When::Newest, run: presets },
     Case { name: "helm::refusals", shape: Shape::ControlPlane, when: When::Newest, run: refusals },
+    Case { name: "helm::stages", shape: Shape::Simulated, when: When::LongNewest, run: stages },
     Case { name: "helm::day_two", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run: day_two },
 ];
 
@@ -55,8 +57,12 @@ impl Release<'_> {
 
     /// Runs Helm, and checks its exit code and some texts of its messages.
     fn helm(&self, arguments: &str, code: i32, texts: &[&str]) -> Result<()> {
+        let begin = Instant::now();
         let mut helm = self.cluster.command(&crate::helm::program()?.to_string_lossy())?;
         let said = pipe(helm.args(arguments.split(' ')).args(["-n", &self.namespace]).current_dir(&self.folder), "")?;
+        if begin.elapsed().as_secs() >= crate::SLOW_SECONDS {
+            eprintln!("helm {arguments} took {} s", begin.elapsed().as_secs());
+        }
         let is_expected = said.code == code && texts.iter().all(|text| said.errors.contains(text));
         ensure!(
             is_expected,
@@ -168,7 +174,29 @@ fn refusals(stand: &mut Stand) -> Result<String> {
     Ok(format!("{} changes judged as the planner does", changes.len()))
 }
 
-/// The preset `laptop` under writes: a plain upgrade and its rollback, a staged one and its rollback, and a second life.
+/// The way that a refused upgrade names: cpgen makes a StatefulSet again, adds brokers with their Services, and Helm adopts all that.
+fn stages(stand: &mut Stand) -> Result<String> {
+    let first = super::applying::platform(stand, "helm-stages", &json!({}))?;
+    let cluster = &stand.cluster;
+    let release = Release::of(cluster, &first)?;
+    release.render(&first)?;
+    release.helm("install kafka chart --wait", 0, &[])?;
+    let staged =
+        first.changed(&json!({ "kafka": { "replicas": 4, "storage": { "disk1": {} } }, "topics": { TOPIC: {} } }));
+    release.render(&staged)?;
+    release.helm("upgrade kafka chart", 1, &["may need stages", "kafka.storage", "nodes"])?;
+    Applier::of(cluster, &staged, &BESIDE_HELM)?.ends(0, &["disks", "add-brokers"])?;
+    let pods = || release.get("pods -l app.kubernetes.io/name=kafka -o jsonpath={.items[*].metadata.uid}");
+    let before = pods()?;
+    release.helm("upgrade kafka chart --take-ownership --wait", 0, &[])?;
+    ensure!(pods()? == before, "Helm has restarted a broker");
+    release.helm("uninstall kafka --wait", 0, &[])?;
+    let left = release.get("statefulsets,services -o name")?;
+    ensure!(left.is_empty(), "Helm has not adopted {left}");
+    Ok("cpgen has carried out the stages, and Helm has adopted the result without a restart".to_owned())
+}
+
+/// The preset `laptop` under writes: an upgrade, a plain rollback, one in stages, and a second life.
 fn day_two(stand: &mut Stand) -> Result<String> {
     stand.clear()?;
     let listeners =
@@ -189,23 +217,16 @@ fn day_two(stand: &mut Stand) -> Result<String> {
     ensure!(client.tool("kafka-topics", &["--list"])?.contains("second"), "the new Job has not made its topic");
     release.helm("rollback kafka 1 --wait --wait-for-jobs", 0, &[])?;
 
-    let staged = first.changed(&json!({ "kafka": { "replicas": 2 } }));
-    release.render(&staged)?;
-    release.helm("upgrade kafka chart", 1, &["may need stages", "nodes"])?;
-    Applier::of(cluster, &staged, &BESIDE_HELM)?.ends(0, &["add-brokers"])?;
-    let pods = || release.get("pods -l app.kubernetes.io/name=kafka -o jsonpath={.items[*].metadata.uid}");
-    let before = pods()?;
-    release.helm("upgrade kafka chart --take-ownership --wait", 0, &[])?;
-
-    // The rollback would stop a broker with its partitions. The user stays, and then goes back after all.
-    let refused = ["This rollback may need stages", "nodes", "cpgen apply"];
+    release.render(&first.changed(&json!({ "kafka": { "listeners": { "second": { "port": 9099 } } } })))?;
+    release.helm("upgrade kafka chart --wait", 0, &[])?;
+    // The rollback would take a listener from its clients. The user gives up, and then goes back after all.
+    let refused = ["This rollback may need stages", "kafka.listeners.second", &BESIDE_HELM.join(" ")];
     release.helm("rollback kafka 1", 1, &refused)?;
     release.helm("upgrade kafka chart", 1, &["is in progress"])?;
     cluster.ask(&["delete", "secret", "-n", "helmed", "-l", "owner=helm,name=kafka,status=pending-rollback"])?;
-    release.helm("upgrade kafka chart --wait", 0, &[])?;
-    ensure!(pods()? == before, "Helm has restarted or stopped a broker");
+    release.helm("upgrade kafka chart", 0, &[])?;
     release.helm("rollback kafka 1", 1, &refused)?;
-    Applier::of(cluster, &first, &[&BESIDE_HELM[..], &["--accept", "single-copy"]].concat())?.ends(0, &["drain"])?;
+    Applier::of(cluster, &first, &BESIDE_HELM)?.ends(0, &["change-listeners"])?;
     release.helm("rollback kafka 1 --wait", 0, &[])?;
     let (written, figures) = intact(&client, TOPIC, vec![producer])?;
 
