@@ -51,11 +51,11 @@ type Annotations = IndexMap<String, Hit>;
 
 impl Limits {
     /// Returns the annotations that all brokers share, or the setting that the new objects would lack.
-    fn shared(&self, c: &Conversion) -> Result<Annotations, Hit> {
+    fn shared(&self, c: &Conversion) -> Result<Annotations, Box<Hit>> {
         let maps = || self.annotations.iter().chain(&self.of_brokers).chain(&self.of_bootstrap);
         let is_map = |hit: &Hit| matches!(hit.tree.node, Node::Map(_) | Node::Null);
         if let Some(lost) = self.others.iter().chain(maps().filter(|map| !is_map(map))).next() {
-            return Err(lost.clone());
+            return Err(Box::new(lost.clone()));
         }
         let read = |maps: &[Hit]| -> Annotations {
             maps.iter().flat_map(Hit::entries).filter(|(name, _)| name != DNS_NAME).collect()
@@ -67,7 +67,7 @@ impl Limits {
                 map.tree.get(&[name]).is_some_and(|value| helm::text(value) == helm::text(&annotation.tree))
             };
             if !has_all_brokers || !self.of_brokers.iter().all(has_it) {
-                return Err(annotation.clone());
+                return Err(Box::new(annotation.clone()));
             }
         }
         shared.extend(individual);
@@ -78,7 +78,7 @@ impl Limits {
             _ => true,
         };
         match unshared.or(shared.iter().find(is_unfit)) {
-            Some((_, lost)) => Err(lost.clone()),
+            Some((_, lost)) => Err(Box::new(lost.clone())),
             None => Ok(shared),
         }
     }

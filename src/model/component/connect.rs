@@ -80,7 +80,7 @@ pub const COMPONENT: Component = Component {
 /// Returns the HTTP interfaces of the enabled clusters.
 fn interfaces(values: &Values) -> Vec<Interface<'_>> {
     let main = &values.connect;
-    let serving = clusters(main, &main.clusters).into_iter().filter(|(_, own)| main.enabled && own.enabled);
+    let serving = clusters(main, &main.clusters).filter(|(_, own)| main.enabled && own.enabled);
     serving
         .map(|(cluster, own)| Interface::new(COMPONENT.key, cluster, &own.tls, false).with_logins(&own.authentication))
         .collect()

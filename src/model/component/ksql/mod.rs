@@ -47,9 +47,8 @@ pub const COMPONENT: Component = Component {
 /// Returns the HTTP interfaces of the enabled clusters. ksqlDB reads its users for each login.
 fn interfaces(values: &Values) -> Vec<Interface<'_>> {
     let main = &values.ksql;
-    let serving = clusters(main, &main.clusters)
-        .into_iter()
-        .filter(|(_, own)| main.enabled && own.enabled && own.mode == Mode::Interactive);
+    let serving =
+        clusters(main, &main.clusters).filter(|(_, own)| main.enabled && own.enabled && own.mode == Mode::Interactive);
     serving
         .map(|(cluster, own)| Interface::new(COMPONENT.key, cluster, &own.tls, true).with_users(&own.authentication))
         .collect()
