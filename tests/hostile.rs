@@ -650,6 +650,10 @@ fn meant(object: &Value) -> Value {
                 "brokers" | "quorum" => json!({"lines": text.lines().collect::<Vec<_>>()}),
                 // The carried values leave out defaults and what looks like a secret, so only their form is known.
                 "values.yaml" => json!(cpgen::values::parse(&kube_verdict::source::Source::new(name, text)).is_ok()),
+                // Each line is the name of a setting, and its checksum.
+                "staged-settings.v1" => {
+                    text.lines().map(|line| (line.rsplit_once('=').expect("a checksum").0, true)).collect()
+                }
                 "exporter.yaml" => json!({"yaml": serde_yaml::from_str::<Value>(text).expect("the exporter reads it")}),
                 _ => continue,
             };
