@@ -72,6 +72,15 @@ pub(crate) struct Options {
     /// How long it waits without any progress.
     pub idle_timeout: Duration,
     pub colour: bool,
+    /// True in the GitOps runner, whose users make commits and type no commands.
+    pub is_runner: bool,
+}
+
+impl Options {
+    /// Says how the user repeats this run.
+    fn repeat(&self) -> &'static str {
+        if self.is_runner { "restart the runner" } else { "run the same command" }
+    }
 }
 
 /// Why a run has ended early. The same command continues after any of them.

@@ -2,8 +2,8 @@
 //!
 //! - Before its first change, a run adds a revision for the end of its route, unless the latest one has the same manifests.
 //! - If it starts from values that the history lacks, it first adds those as `found`, so that a rollback can return to them.
-//! - A point of no return is written before it is passed.
-//! - The history never stops a run: that may be a repair.
+//! - A point of no return is passed only after it has been written.
+//! - No other failure of the history stops a run, because the run may be a repair.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,8 @@ use super::inventory::values_of;
 use super::packing::{MOST_PACKED, pack, unpack};
 use super::route::{Leg, Route};
 use super::session::Session;
-use crate::cluster::{ApplyMode, Cascade, ObjectRef};
+use super::{Error, Result};
+use crate::cluster::{self, ApplyMode, Cascade, ObjectRef};
 use crate::manifest::{Object, is_carried_values};
 use crate::model::resolved::looks_secret;
 use crate::observe::history::{self, Outcome, Revision};
@@ -87,20 +88,34 @@ fn changes(old: &Side, new: &Side) -> Vec<String> {
 
 impl Session<'_> {
     /// Notes that a leg of `route` begins, and passes these points of no return.
-    pub(super) fn begin_revision(&mut self, route: &Route, is_installation: bool, passed: &[String]) {
-        let mut revision = match self.revision.take() {
-            Some(revision) if passed.is_empty() => return self.revision = Some(revision),
-            Some(revision) => revision,
-            None => match self.next_revision(route, is_installation) {
-                Ok(Some(revision)) => revision,
-                Ok(None) => return,
-                Err(error) => return self.console.say(format!("note: the history lacks this run: {error}")),
-            },
-        };
+    pub(super) fn begin_revision(&mut self, route: &Route, is_installation: bool, passed: &[String]) -> Result<()> {
+        self.hold()?;
+        match self.extend_history(route, is_installation, passed) {
+            Ok(()) => {}
+            Err(error) if passed.is_empty() => self.console.say(format!("note: the history lacks this run: {error}")),
+            Err(error) => {
+                return Err(Error::Stopped(format!(
+                    "stopped before the point of no return `{}`, because cpgen cannot record it in the history, and a later \
+                     rollback needs that record: {error}",
+                    passed.join(", ")
+                )));
+            }
+        }
+        Ok(())
+    }
+
+    fn extend_history(&mut self, route: &Route, is_installation: bool, passed: &[String]) -> cluster::Result<()> {
+        match self.revision {
+            Some(_) if passed.is_empty() => return Ok(()),
+            Some(_) => {}
+            None => self.revision = self.next_revision(route, is_installation)?,
+        }
+        let Some(mut revision) = self.revision.clone() else { return Ok(()) };
         let new: Vec<String> = passed.iter().filter(|name| !revision.passed.contains(name)).cloned().collect();
         revision.passed.extend(new);
-        self.write_revision(&revision);
+        self.store_revision(&revision)?;
         self.revision = Some(revision);
+        Ok(())
     }
 
     pub(super) fn end_revision(&mut self, result: Outcome) {
@@ -109,7 +124,7 @@ impl Session<'_> {
         }
     }
 
-    fn next_revision(&self, route: &Route, is_installation: bool) -> crate::cluster::Result<Option<Revision>> {
+    fn next_revision(&self, route: &Route, is_installation: bool) -> cluster::Result<Option<Revision>> {
         let (Some(first), Some(last)) = (route.legs.first(), route.legs.last()) else { return Ok(None) };
         let mut revisions = history::read(self.kubectl, self.namespace, self.platform)?;
         if let Some(found) = self.found_revision(revisions.last(), first, last) {
@@ -177,10 +192,13 @@ impl Session<'_> {
         }
     }
 
+    fn store_revision(&self, revision: &Revision) -> cluster::Result<()> {
+        self.kubectl.apply(self.namespace, &[&revision.config_map(self.platform)], &ApplyMode::bookkeeping())
+    }
+
+    /// Stores a revision that the run can do without.
     fn write_revision(&self, revision: &Revision) {
-        let mode = ApplyMode { is_server_side: true, field_manager: Some("cpgen".to_owned()), is_dry_run: false };
-        let write = |()| Some(self.kubectl.apply(self.namespace, &[&revision.config_map(self.platform)], &mode));
-        if let Some(Err(error)) = self.hold().ok().and_then(write) {
+        if let Ok(Err(error)) = self.hold().map(|()| self.store_revision(revision)) {
             self.console.say(format!("note: revision {} is not in the history: {error}", revision.number));
         }
     }

@@ -99,13 +99,13 @@ impl Session<'_> {
         if is_first && (situation.transition.diff.differs() || leg.is_staged) {
             self.console.confirm("Go on?")?;
         }
-        self.way_back = way_back(leg);
+        self.way_back = way_back(leg, self.options.is_runner);
         let [before, after] = [inventory.carried(), carried(values_of(leg.wanted()))].map(digest);
         for step in &steps {
             match step {
                 Step::Remember(objects) => self.remember(objects)?,
                 Step::Begin(objects) => {
-                    self.begin_revision(route, inventory.own().next().is_none(), &passed);
+                    self.begin_revision(route, inventory.own().next().is_none(), &passed)?;
                     self.record.progress.clone_from(&leg.progress[0]);
                     self.record.carried = [before.clone(), after.clone()].into();
                     self.record.objects.clone_from(objects);
@@ -224,9 +224,10 @@ impl Session<'_> {
     }
 }
 
-fn way_back(leg: &Leg) -> Option<String> {
+fn way_back(leg: &Leg, is_runner: bool) -> Option<String> {
     match &leg.progress[0] {
         _ if leg.is_rollback || leg.no_return.is_some() => None,
+        _ if is_runner => Some("revert the commit".to_owned()),
         Some(progress) if progress.can_roll_back && leg.values[0] != leg.values[1] => {
             progress.undo().map(|undo| format!("stop this run, and run `{undo}`"))
         }

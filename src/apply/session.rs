@@ -174,8 +174,7 @@ impl Session<'_> {
 
     fn write(&self, record: &Record) -> Result<()> {
         self.hold()?;
-        let mode = ApplyMode { is_server_side: true, field_manager: Some("cpgen".to_owned()), is_dry_run: false };
-        Ok(self.kubectl.apply(self.namespace, &[&record.config_map(self.platform)], &mode)?)
+        Ok(self.kubectl.apply(self.namespace, &[&record.config_map(self.platform)], &ApplyMode::bookkeeping())?)
     }
 
     /// Returns the query for the platform's objects of these kinds.

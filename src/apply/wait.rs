@@ -80,7 +80,8 @@ impl Session<'_> {
                     } else if is_late {
                         let seconds = timeout.as_secs();
                         break Err(Error::Stopped(format!(
-                            "no progress for {seconds} s; Kubernetes continues the change; run the same command to wait again"
+                            "no progress for {seconds} s; Kubernetes continues the change; {} to wait again",
+                            self.options.repeat()
                         )));
                     }
                     again
@@ -135,7 +136,10 @@ impl Session<'_> {
             let all: Vec<(ObjectRef, &Value, Rollout)> =
                 found.iter().map(|object| (ObjectRef::of(object), object, rollout::of(object, needs_all))).collect();
             if let Some(gone) = open.iter().find(|name| !all.iter().any(|(found, ..)| found == *name)) {
-                return Err(Error::Stopped(format!("{gone} has been deleted; run the same command to apply it again")));
+                return Err(Error::Stopped(format!(
+                    "{gone} has been deleted; {} to apply it again",
+                    session.options.repeat()
+                )));
             }
             for (name, job, rollout) in all.iter().filter(|(_, object, _)| is_of_plan(object)) {
                 let log = logs.entry(name.clone()).or_default();
@@ -169,7 +173,8 @@ impl Session<'_> {
                 session.console.show(&short(name), rollout, why.map_or("", |(_, why)| why));
                 if rollout.has_failed {
                     return Err(Error::Stopped(format!(
-                        "{name} has failed; correct the cause, and then run the same command to try again"
+                        "{name} has failed; correct the cause, and then {} to try again",
+                        session.options.repeat()
                     )));
                 }
                 open.retain(|other| other != name || !rollout.is_complete);

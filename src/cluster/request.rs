@@ -61,6 +61,11 @@ pub struct ApplyMode {
 }
 
 impl ApplyMode {
+    /// Returns the mode for cpgen's own records, which no other tool manages.
+    pub(crate) fn bookkeeping() -> ApplyMode {
+        ApplyMode { is_server_side: true, field_manager: Some("cpgen".to_owned()), is_dry_run: false }
+    }
+
     /// Returns the name in `managedFields` after a server-side apply.
     pub fn manager(&self) -> &str {
         self.field_manager.as_deref().unwrap_or("kubectl")

@@ -79,6 +79,7 @@ impl Prepared {
             is_server_side: args.server_side,
             field_manager: args.field_manager.clone(),
             idle_timeout: args.timeout,
+            is_runner: false,
             colour: output.colour,
         };
         Ok(Prepared { wish, options, templates, exceptions })

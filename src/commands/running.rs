@@ -121,6 +121,7 @@ impl Operation {
             is_server_side: false,
             field_manager: rollback.and_then(|args| args.field_manager.clone()),
             idle_timeout: consent.timeout,
+            is_runner: false,
             colour: output.colour,
         };
         Ok(Operation {

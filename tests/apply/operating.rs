@@ -148,6 +148,20 @@ fn a_rollback_does_not_cross_a_point_of_no_return() {
 }
 
 #[test]
+fn only_a_point_of_no_return_needs_the_history() {
+    let old = json!({ "platform": { "version": "7.9.2", "metadata": "kraft" } });
+    let lab = Lab::new(&[("old", old), ("raised", json!({ "kraft": { "metadataVersion": "newest" } }))]);
+    let mut world = lab.installed("old");
+    world.refused = Some("orders-revision-");
+    let texts = ["the history lacks this run", "02-new-brokers: ", "stopped before the point of no return `metadata`"];
+    lab.ends(&mut world, "-f raised.yaml --accept metadata", 1, &texts);
+    assert!(!world.trail.iter().any(|event| event.contains("metadata")), "{:?}", world.trail);
+    world.refused = None;
+    lab.ends(&mut world, "-f raised.yaml --accept metadata", 0, &["complete"]);
+    lab.ends(&mut world, "rollback 1", 1, &["`metadata` in revision 2"]);
+}
+
+#[test]
 fn a_rollback_names_revoked_users_and_newer_topics() {
     let [present, absent] =
         [json!({ "acls": [{ "topic": "t", "operations": ["Write"] }] }), json!({ "state": "absent" })];

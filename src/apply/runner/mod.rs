@@ -132,6 +132,7 @@ impl Runner<'_> {
             namespace: Some(self.signal.namespace.to_owned()),
             is_server_side: tool == Tool::Flux,
             field_manager: Some(manager.to_owned()),
+            is_runner: true,
             ..self.options.clone()
         };
         if !self.has_work(&options, &request, &commit).map_err(in_one_line)? {

@@ -74,7 +74,6 @@ impl Signal<'_> {
             "spec": { "parallelism": 0, "completions": 1, "template": template },
         });
         json_patch::merge(&mut job, fields);
-        let mode = ApplyMode { is_server_side: true, field_manager: Some("cpgen".to_owned()), is_dry_run: false };
-        Ok(self.kubectl.apply(self.namespace, &[&job], &mode)?)
+        Ok(self.kubectl.apply(self.namespace, &[&job], &ApplyMode::bookkeeping())?)
     }
 }

@@ -32,7 +32,7 @@ pub struct World {
     pub trail: Vec<String>,
     /// What must never happen, and has.
     pub violations: Vec<String>,
-    /// The API server refuses manifests with this text.
+    /// The API server refuses manifests with this text in their name or `spec`.
     pub refused: Option<&'static str>,
     /// Jobs with this label `cpgen.dev/stage` fail.
     pub failing: Option<&'static str>,

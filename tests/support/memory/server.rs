@@ -105,7 +105,7 @@ impl World {
             None if ["minAvailable", "maxUnavailable"].iter().all(|field| !object["spec"][field].is_null()) => {
                 error(ErrorKind::Invalid, &name, "is invalid: minAvailable and maxUnavailable cannot be both set")
             }
-            None if self.refused.is_some_and(|word| object["spec"].to_string().contains(word)) => {
+            None if self.refused.is_some_and(|word| format!("{name} {}", object["spec"]).contains(word)) => {
                 error(ErrorKind::Forbidden, &name, "is denied by a policy")
             }
             None => Ok(()),
