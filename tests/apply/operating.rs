@@ -158,7 +158,7 @@ fn only_a_point_of_no_return_needs_the_history() {
     assert!(!world.trail.iter().any(|event| event.contains("metadata")), "{:?}", world.trail);
     world.refused = None;
     lab.ends(&mut world, "-f raised.yaml --accept metadata", 0, &["complete"]);
-    lab.ends(&mut world, "rollback 1", 1, &["`metadata` in revision 2"]);
+    lab.ends(&mut world, "rollback 1", 1, &["before a point of no return: `metadata`"]);
 }
 
 #[test]
