@@ -17,7 +17,8 @@ trials![
     only_the_code_of_a_recipe_counts,
     modules_pin_their_versions,
     commands_of_confluents_images_are_there,
-    the_recorder_passes_its_own_tests,
+    the_recorder_passes_its_own_tests;
+    long: the_add_ons_pass_vet,
 ];
 
 /// Returns the folder of an empty cache for one test.
@@ -123,4 +124,11 @@ fn the_recorder_passes_its_own_tests() {
         let run = crate::go::output(Command::new(linter).args(args).current_dir(module));
         assert!(run.status.success() && run.stdout.is_empty(), "{run:?}");
     }
+}
+
+/// `go vet` compiles all dependencies, which only the long run builds.
+fn the_add_ons_pass_vet() {
+    let module = concat!(env!("CARGO_MANIFEST_DIR"), "/proof/real/go/add-ons");
+    let vet = crate::go::output(Command::new("go").args(["vet", "./..."]).current_dir(module));
+    assert!(vet.status.success(), "{}", String::from_utf8_lossy(&vet.stderr));
 }

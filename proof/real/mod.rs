@@ -9,6 +9,7 @@ pub mod build;
 mod cases;
 mod client;
 mod cluster;
+mod gitops;
 mod platform;
 pub mod prometheus;
 mod sandbox;

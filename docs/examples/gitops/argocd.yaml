@@ -20,3 +20,5 @@ spec:
   syncPolicy:
     automated: { prune: true }
     syncOptions: [CreateNamespace=true]
+    # Without `refresh`, a correction or a revert waits until all retries of the failed commit have failed.
+    retry: { limit: 5, refresh: true }

@@ -55,6 +55,8 @@ const MODULES: &[Module] = &[
     ),
     // Only for the definitions of VolumeSnapshots.
     module!("snapshots", "github.com/kubernetes-csi/external-snapshotter/client/v8", &[]),
+    // One module, so that both programs share the compiled clients of Kubernetes.
+    module!("add-ons", "github.com/cert-manager/cert-manager", &["./cert-manager", "./flux"]),
     module!("coredns", "github.com/coredns/coredns", &["github.com/coredns/coredns"]),
     module!(
         "prometheus",

@@ -12,7 +12,7 @@ use super::cache::{Inputs, artefact};
 use super::command::{command, output, run};
 use super::files::{files_in, source};
 use super::line::Line;
-use super::{classes, debian, layers};
+use super::{Minor, classes, debian, kubernetes, layers};
 use crate::real::Scope;
 
 /// One image in an archive.
@@ -42,6 +42,25 @@ pub fn platform(line: Line) -> Result<PathBuf> {
 pub fn pause(name: &str) -> Result<PathBuf> {
     let settings = json!({"Entrypoint": ["/pause"], "User": "65535:65535"});
     archive("image-pause", &[Image { names: vec![name.to_string()], layers: vec![layers::pause()?], settings }])
+}
+
+/// Writes an image like the target `runner` of the release's Containerfile to `place`, and returns its archive. It has the cpgen
+/// under test, so it is not cached.
+pub fn runner(name: &str, place: &Path) -> Result<PathBuf> {
+    let (layer, log, cpgen) = (place.join("layer"), place.join("log"), env!("CARGO_BIN_EXE_cpgen"));
+    let bin = layer.join("tree/usr/local/bin");
+    fs::create_dir_all(&bin)?;
+    fs::write(&log, "")?;
+    fs::copy(cpgen, bin.join("cpgen"))?;
+    fs::copy(kubernetes(Minor::Newest)?.join("kubectl"), bin.join("kubectl"))?;
+    // Unlike a published binary, this cpgen is linked dynamically.
+    let linked = output(command("ldd").arg(cpgen))?;
+    let libraries = linked.split_whitespace().filter(|word| word.starts_with('/'));
+    run(command("cp").args(["--parents", "--dereference"]).args(libraries).arg(layer.join("tree")), &log)?;
+    layers::pack(&layer, &log)?;
+    let settings = json!({"Entrypoint": ["cpgen"], "User": "65532:65532", "Env": ["PATH=/usr/local/bin"]});
+    pack(&[Image { names: vec![name.to_string()], layers: vec![layer], settings }], place, &log)?;
+    Ok(place.join("image.tar"))
 }
 
 /// The image of the brokers in `proof/real/release`.
@@ -84,19 +103,21 @@ fn archive(name: &str, images: &[Image]) -> Result<PathBuf> {
     for image in images {
         inputs = inputs.text(&format!("{:?} {:?} {}", image.names, image.layers, image.settings));
     }
-    let folder = artefact(name, inputs, |place, log| {
-        let tree = place.join("tree");
-        fs::create_dir(&tree)?;
-        let manifest = images.iter().map(|image| image.write(&tree)).collect::<Result<Vec<Value>>>()?;
-        fs::write(tree.join("manifest.json"), serde_json::to_vec(&manifest)?)?;
-        let mut tar = command("tar");
-        tar.args(["--sort=name", "--mtime=@0", "--numeric-owner", "--owner=0", "--group=0", "--format=gnu"]);
-        // Two images can share a layer, which is then packed once.
-        tar.args(["--dereference", "--hard-dereference", "-C"]).arg(&tree).arg("-cf").arg(place.join("image.tar"));
-        run(tar.args(files_in(&tree)?), log)?;
-        Ok(fs::remove_dir_all(tree)?)
-    })?;
-    Ok(folder.join("image.tar"))
+    Ok(artefact(name, inputs, |place, log| pack(images, place, log))?.join("image.tar"))
+}
+
+/// Writes `image.tar` to `place`.
+fn pack(images: &[Image], place: &Path, log: &Path) -> Result<()> {
+    let tree = place.join("tree");
+    fs::create_dir(&tree)?;
+    let manifest = images.iter().map(|image| image.write(&tree)).collect::<Result<Vec<Value>>>()?;
+    fs::write(tree.join("manifest.json"), serde_json::to_vec(&manifest)?)?;
+    let mut tar = command("tar");
+    tar.args(["--sort=name", "--mtime=@0", "--numeric-owner", "--owner=0", "--group=0", "--format=gnu"]);
+    // Two images can share a layer, which is then packed once.
+    tar.args(["--dereference", "--hard-dereference", "-C"]).arg(&tree).arg("-cf").arg(place.join("image.tar"));
+    run(tar.args(files_in(&tree)?), log)?;
+    Ok(fs::remove_dir_all(tree)?)
 }
 
 impl Image {

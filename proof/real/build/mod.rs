@@ -24,6 +24,7 @@ use anyhow::{Context, Result, ensure};
 
 use files::files_in;
 
+pub use image::runner as runner_image;
 pub use kubernetes::{Minor, etcd, kubernetes};
 pub use line::Line;
 pub use requirements::{CNI, requirements};

@@ -23,6 +23,7 @@ const STEPS: &[(&str, &str, &str)] = &[
     ("prometheus", "Prometheus", "2 minutes"),
     ("prometheus-operator", "the Prometheus Operator", "4 minutes"),
     ("alertmanager", "Alertmanager", "1 minute"),
+    ("add-ons", "Flux's library and cert-manager", "3 minutes"),
     ("base", "the base of the images", "10 seconds"),
     ("java-17", "the Java of 7.9", "1 minute"),
     ("java-25", "the Java of 8.3", "1 minute"),

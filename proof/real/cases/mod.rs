@@ -12,6 +12,7 @@ mod documented;
 mod essentials;
 mod failing;
 mod failover;
+mod gitops;
 mod growing;
 mod helm;
 mod judging;
@@ -139,6 +140,7 @@ pub const CASES: &[&[Case]] = &[
     essentials::CASES,
     operating::CASES,
     planning::CASES,
+    gitops::CASES,
     scaling::CASES,
     strict::CASES,
     status::CASES,
@@ -196,6 +198,13 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("backup::") || case.name == "essentials::restore") {
         build::go::source_of("snapshots")?;
+    }
+    if chosen.iter().any(|(case, _)| ["gitops::argocd", "gitops::folders"].contains(&case.name)) {
+        crate::real::gitops::argocd::programs()?;
+    }
+    if chosen.iter().any(|(case, _)| ["gitops::flux", "strict::cert_manager"].contains(&case.name)) {
+        build::go::build("add-ons")?;
+        build::go::source_of("add-ons")?;
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("helm::")) {
         crate::helm::program()?;

@@ -12,11 +12,11 @@ use super::booting::nothing_restarted;
 use super::planning::{PATIENT, TOPIC, installed, intact};
 use super::{Case, Shape, Shared, When};
 use crate::real::applier::Applier;
-use crate::real::build::Line;
+use crate::real::build::{Line, go};
 use crate::real::client::Client;
 use crate::real::cluster::Cluster;
 use crate::real::cluster::api::name;
-use crate::real::cluster::process::{run, wait};
+use crate::real::cluster::process::{Process, run, wait};
 use crate::real::platform::Platform;
 use crate::real::stand::Stand;
 
@@ -27,6 +27,7 @@ const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
     case("strict::renewal", renewal),
+    case("strict::cert_manager", cert_manager),
     case("strict::from_plaintext", from_plaintext),
     case("strict::static_quorum", static_quorum),
 ];
@@ -235,6 +236,57 @@ fn renewal(stand: &mut Stand) -> Result<String> {
         }
     }
     bail!("no controller leads")
+}
+
+/// The Issuer `company`, which stands for the CA of a user.
+const COMPANY_CA: &str = "---
+{ apiVersion: cert-manager.io/v1, kind: Issuer, metadata: { name: root }, spec: { selfSigned: {} } }
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata: { name: company }
+spec: { secretName: company, commonName: company, isCA: true, duration: 8760h, issuerRef: { name: root } }
+---
+{ apiVersion: cert-manager.io/v1, kind: Issuer, metadata: { name: company }, spec: { ca: { secretName: company } } }
+";
+
+/// The real cert-manager issues the certificates of a new platform, and renews them under writes when they are due.
+fn cert_manager(stand: &mut Stand) -> Result<String> {
+    const LIFETIME_SECONDS: f64 = 90.0 * 86400.0;
+    stand.clear()?;
+    let issued = json!({
+        "kafka": { "roles": ["broker", "controller"] },
+        "security": { "issuer": { "name": "company", "kind": "Issuer" } },
+    });
+    let base = Platform::of_profile("nodes", "issued", &["--kube-version", stand.kube_version()]);
+    let platform = base.changed(&shop(&stand.cluster)).changed(&issued);
+    platform.make_namespace(&stand.cluster)?;
+    stand.changed_to(platform.clone());
+    let cluster = &stand.cluster;
+    run(cluster.kubectl().args(["apply", "--server-side", "-f"]).arg(go::source_of("add-ons")?.join("deploy/crds")))?;
+    cluster.ask(&["wait", "--for=condition=Established", "crd", "--all", "--timeout=60s"])?;
+    let mut command = cluster.command(&go::build("add-ons")?.join("cert-manager").to_string_lossy())?;
+    let _cert_manager = Process::start("cert-manager", &cluster.folder().join("logs"), &mut command)?;
+    cluster.apply(COMPANY_CA, &["-n", "issued"])?;
+    secrets(cluster, &platform, &[])?;
+    Applier::of(cluster, &platform, &[])?.ends(0, &[])?;
+
+    let client = Client::outside(cluster, &platform, Line::V8)?.with(&configuration(cluster, &platform)?)?;
+    let producer = client.produce(TOPIC, None, Some(20), PATIENT)?;
+    let first_end = served(cluster, &platform, LIFETIME_SECONDS - 3600.0..LIFETIME_SECONDS)?;
+    // Each certificate, also that of the nodes' CA, is now due one minute after it was issued.
+    let path = "/apis/cert-manager.io/v1/namespaces/issued/certificates";
+    let certificates = cluster.api.list(&format!("{path}?labelSelector=cpgen.dev/platform"))?;
+    for certificate in &certificates {
+        let before = if certificate["spec"]["isCA"] == true { "87599h59m" } else { "2159h59m" };
+        cluster.api.patch(&format!("{path}/{}", name(certificate)), &json!({ "spec": { "renewBefore": before } }))?;
+    }
+    served(cluster, &platform, first_end + 1.0 - SystemTime::UNIX_EPOCH.elapsed()?.as_secs_f64()..f64::MAX)?;
+    nothing_restarted(stand, &platform, "app.kubernetes.io/name=kafka")?;
+    // A node that restarts has to shake hands with the others again.
+    cluster.ask(&["delete", "pod", "orders-kafka-0", "-n", "issued"])?;
+    platform.wait_for(cluster, "kafka", 3, 300)?;
+    Ok(format!("{} certificates; {}", certificates.len(), intact(&client, TOPIC, vec![producer])?.1))
 }
 
 /// Combined nodes with a dynamic quorum become strict under writes. The run is killed once.

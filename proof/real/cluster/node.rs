@@ -102,6 +102,13 @@ impl Node {
         run(Command::new("nsenter").args(["-t", &self.first, "-m", "bash", "-euc", script]))
     }
 
+    /// Gives the node the images of an archive.
+    pub fn import(&self, archive: &Path) -> Result<()> {
+        let mut ctr = Command::new("nsenter");
+        ctr.args(["-t", &self.first, "-m", "-p"]).arg(build::containerd()?.join("ctr"));
+        run(ctr.args(["-n", "k8s.io", "images", "import"]).arg(archive)).map(drop)
+    }
+
     /// Simulates a power failure: all processes die at once.
     pub fn fail(&mut self) {
         self.process = None;
