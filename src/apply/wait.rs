@@ -172,8 +172,11 @@ impl Session<'_> {
                 let why = reasons.get(name).filter(|(done, _)| *done == rollout.done && !rollout.is_complete);
                 session.console.show(&short(name), rollout, why.map_or("", |(_, why)| why));
                 if rollout.has_failed {
+                    // Of a runner's log, `cpgen status` shows only the error.
+                    let cause = why.filter(|(_, why)| session.options.is_runner && !why.is_empty());
+                    let cause = cause.map(|(_, why)| format!(": {why}")).unwrap_or_default();
                     return Err(Error::Stopped(format!(
-                        "{name} has failed; correct the cause, and then {} to try again",
+                        "{name} has failed{cause}; correct the cause, and then {} to try again",
                         session.options.repeat()
                     )));
                 }

@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use super::rollout::{has, pods_of};
 use super::{Evidence, Fact, log, pod};
+use crate::manifest::is_runner;
 use crate::manifest::json::text;
 
 /// No cause is longer. An exception can have a whole configuration in its message.
@@ -131,6 +132,7 @@ fn of_failure(pod: &Value, container: &Value, end: &Value, log: &Fact<String>, e
     let cause = match (probe.or(end["message"].as_str().filter(|_| end["reason"] == "StartError")), log) {
         (Some(said), _) => said.to_owned(),
         (None, Fact::Known(log)) if is_killed => format!("it was killed; its log ends with: {}", log::fatal_cause(log)),
+        (None, Fact::Known(log)) if is_runner(pod) => log::error_of_cpgen(log),
         (None, Fact::Known(log)) => log::fatal_cause(log),
         (None, Fact::Unknown(reason)) => format!("its log is unknown, because {reason}"),
     };

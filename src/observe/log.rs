@@ -56,6 +56,11 @@ pub fn has_fatal_error(log: &str) -> bool {
     entries(log).iter().any(Entry::is_fatal)
 }
 
+/// Returns why cpgen itself has ended. Its log also quotes the Jobs of stages, whose failures may have been retried.
+pub fn error_of_cpgen(log: &str) -> String {
+    log.lines().rev().find_map(|line| line.strip_prefix("error: ")).map_or_else(|| fatal_cause(log), str::to_owned)
+}
+
 /// Returns why a process has ended.
 pub fn fatal_cause(log: &str) -> String {
     let entries = entries(log);

@@ -265,3 +265,21 @@ fn a_failed_job_counts_until_a_later_one_is_complete() {
     site.objects.push(job("after", 3, "Complete"));
     site.screen(0);
 }
+
+#[test]
+fn a_runner_fails_by_its_own_error_and_not_by_a_job_that_it_quotes() {
+    let mut site = kafka();
+    let labels =
+        json!({ "cpgen.dev/platform": "orders", "app.kubernetes.io/name": "runner", "job-name": "orders-runner" });
+    let mut runner = job("orders-runner", 1, "Failed");
+    runner["metadata"]["labels"] = labels.clone();
+    let pod = json!({
+        "kind": "Pod",
+        "metadata": { "name": "orders-runner-a", "namespace": "streaming", "labels": labels },
+        "spec": { "restartPolicy": "Never", "containers": [{ "name": "runner" }] },
+        "status": { "phase": "Failed", "containerStatuses": [{ "name": "runner", "state": { "terminated": { "exitCode": 1 } } }] },
+    });
+    site.objects.extend([runner, pod]);
+    site.write("orders-runner-a", "log", "    FAILED: timed out\n    Complete.\nerror: risk[metadata]: no way back\n");
+    assert_eq!(site.first_problem(), "runner-failed: risk[metadata]: no way back (exit code 1)");
+}

@@ -143,7 +143,7 @@ fn a_failed_drain_holds_the_sync_back(site: &Site, tool: &dyn Tool, client: &Cli
     client.make_topic("on-all-brokers", 1, 4)?;
     site.repository.commit("Remove a broker", &site.old.with(&["--set", "kafka.replicas=3"]))?;
     let (reason, log) = site.failure(tool)?;
-    in_order(&reason, &["drain", "has failed"])?;
+    in_order(&reason, &["drain", "has failed", "on-all-brokers"])?;
     in_order(&log, &["on-all-brokers"])?;
     site.repository.revert()?;
     tool.reports(&site.repository, Verdict::Synced)?;

@@ -28,7 +28,7 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
                 .next(format!("kubectl get job -n {namespace} {name} -o jsonpath='{log}'"))
         }
         (None, Some(failure)) => problem(&failure.subjects.concat())
-            .cause(failure.cause.trim_start_matches("error: "))
+            .cause(&failure.cause)
             .fix(&format!("{AGAIN} delete this Job, and let the tool sync."))
             .next(failure.next),
         (None, None) => return,
