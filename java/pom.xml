@@ -14,7 +14,7 @@
     <!-- Where a jar finds the shared one: in a pod, and in templates/. -->
     <shared>shared.jar ../shared/cpgen.jar</shared>
     <!-- Files that are older than the linter. -->
-    <unlinted>.*/(Disks|Client|Placement|Refusal|Trouble|Server|Groups|History|Latencies|Metric|monitor/Monitor|Probe|ProbeTopic)[.]java</unlinted>
+    <unlinted>.*/(Client|Placement|Refusal|Trouble|Server|Groups|History|Latencies|Metric|monitor/Monitor|Probe|ProbeTopic)[.]java</unlinted>
   </properties>
 
   <!-- Kafka's image provides these libraries. -->
@@ -36,6 +36,26 @@
       <artifactId>jackson-databind</artifactId>
       <version>2.12.3</version>
       <scope>provided</scope>
+    </dependency>
+    <!-- Only images up to 7.9 have it, and only the rollback of a migration loads it. -->
+    <dependency>
+      <groupId>org.apache.zookeeper</groupId>
+      <artifactId>zookeeper</artifactId>
+      <version>3.8.4</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- ZooKeeper's server needs it. -->
+    <dependency>
+      <groupId>io.dropwizard.metrics</groupId>
+      <artifactId>metrics-core</artifactId>
+      <version>4.1.12.1</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -51,6 +51,8 @@ fn libraries(kafka: &'static str) -> Vec<[&'static str; 3]> {
     let mut all = JACKSON_JARS.map(|name| ["com.fasterxml.jackson.core", name, jackson]).to_vec();
     all.push(["org.apache.kafka", "kafka-clients", kafka]);
     all.push(["org.slf4j", "slf4j-api", "1.7.30"]);
+    // Only a migration loads ZooKeeper's client, and it runs in the image of Kafka 3.9, which has this version.
+    all.extend(["zookeeper", "zookeeper-jute"].map(|name| ["org.apache.zookeeper", name, "3.8.4"]));
     all.extend((minor(kafka) >= (3, 0)).then_some(["org.apache.kafka", "kafka-server-common", kafka]));
     all
 }

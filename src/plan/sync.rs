@@ -26,9 +26,7 @@ pub(super) fn await_rollouts(edge: &Edge, objects: &[Object], kustomization: &mu
     };
     let is_run = |job: &&Object| {
         let runs = |action: &Action| matches!(action, Action::RunJob { folder, stage, .. } if *folder == edge.folder && Some(stage.as_str()) == stage_of(job));
-        // The Jobs of a migration are scripts, which measure the state of each broker themselves.
-        let has_program = || items(pod_spec(job), "volumes").any(|volume| volume["name"] == "program");
-        job.kind() == "Job" && edge.actions.iter().any(runs) && has_program()
+        job.kind() == "Job" && edge.actions.iter().any(runs)
     };
     let workloads: Vec<&Object> = objects.iter().filter(is_awaited).collect();
     let jobs: Vec<&Object> = objects.iter().filter(is_run).collect();

@@ -5,7 +5,7 @@ use kube_verdict::source::Findings;
 use serde_json::json;
 
 use super::step::Step;
-use crate::model::component::derived::{CLIENT, add_operations, program_login};
+use crate::model::component::derived::{CLIENT, OPERATION, operation, program_login};
 use crate::model::part::secret::SecretKey;
 use crate::model::part::workload::Workload;
 use crate::model::resolved::{Context, Files, Instance, Kafka, Properties, env, unless_set};
@@ -22,20 +22,32 @@ pub fn job(context: &Context, findings: &mut Findings) -> Option<Instance> {
     let brokers = &values.kafka;
     let stage = json!(facts.metadata);
     let stage = stage.as_str().unwrap_or_default();
-    let hosts = |kafka: &Kafka| kafka.hosts.clone();
-    let controllers = facts.controllers.as_ref().map(|controllers| controllers.hosts.clone());
+    let broker_hosts = facts.brokers.as_ref().map_or(&[][..], |kafka| &kafka.hosts);
+    let controller_hosts = facts.controllers.as_ref().map_or(&[][..], |controllers| &controllers.hosts);
+    // Below this share, the alert says that the disk is nearly full.
+    let share = threshold("KafkaDiskNearlyFull", &values.monitoring.alerts.thresholds);
+    let mut operation = operation(context, "migration");
+    operation["jolokiaPort"] = brokers.roll_gate.port.0.into();
+    operation["migration"] = json!({
+        "stage": stage,
+        "clusterId": values.kraft.cluster_id.0,
+        "brokers": broker_hosts,
+        "controllers": controller_hosts,
+        "zookeeper": ensemble.connect,
+        "freeShare": share,
+    });
     let mut config = Files::default();
+    config.text(OPERATION, format!("{operation}\n"));
+    // These files and the variables are for a `migration.sh` among the user's templates.
     config
         .file("jolokia.sh", "part/jolokia.sh")
-        .addresses("brokers", &facts.brokers.as_ref().map(hosts).unwrap_or_default())
-        .addresses("controllers", &controllers.unwrap_or_default())
+        .addresses("brokers", broker_hosts)
+        .addresses("controllers", controller_hosts)
         .text("zookeeper", format!("{}\n", ensemble.connect));
     let mut settings =
         vec![env("CPGEN_CLUSTER_ID", &values.kraft.cluster_id.0), env("CPGEN_JOLOKIA_PORT", brokers.roll_gate.port.0)];
     let (login, secrets) = match (facts.metadata, &facts.brokers) {
         (Metadata::MigrationCheck, Some(kafka)) => {
-            // Below this share, the alert says that the disk is nearly full.
-            let share = threshold("KafkaDiskNearlyFull", &values.monitoring.alerts.thresholds);
             settings.push(env("CPGEN_FREE_SHARE", share));
             to_brokers(&values.provisioning.workload(), kafka)
         }
@@ -44,12 +56,7 @@ pub fn job(context: &Context, findings: &mut Findings) -> Option<Instance> {
     };
     config.properties("login.properties", &login);
     let script = "kraft/migration.sh";
-    let mut instance =
-        Step { role: "migration", stage, script, env: settings, files: config, secrets }.instance(context);
-    if facts.metadata == Metadata::MigrationCheck {
-        add_operations(&mut instance);
-    }
-    Some(instance)
+    Some(Step { role: "migration", stage, script, env: settings, files: config, secrets }.instance(context))
 }
 
 /// Properties of a login, and those whose values are in Secrets.

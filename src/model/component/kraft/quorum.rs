@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::COMPONENT;
 use super::step::Step;
-use crate::model::component::derived::{OPERATION, add_operations, operation};
+use crate::model::component::derived::{OPERATION, operation};
 use crate::model::resolved::{Context, Controllers, Files, Instance, Pool, env, of_kafka};
 
 /// The kind of quorum. With `dynamic`, the number of controllers can change. For a running platform, `cpgen plan controllers`
@@ -79,10 +79,7 @@ pub fn jobs(context: &Context, controllers: &Controllers, pool: &Pool, findings:
             env("CPGEN_KAFKA_RELEASE", of_kafka(&release)),
         ];
         let script = "kraft/quorum.sh";
-        let step = Step { role: "quorum", stage, script, env, files, secrets: Default::default() };
-        let mut instance = step.instance(context);
-        add_operations(&mut instance);
-        instance
+        Step { role: "quorum", stage, script, env, files, secrets: Default::default() }.instance(context)
     };
     members.into_iter().chain(version).map(job).collect()
 }

@@ -4,13 +4,13 @@ use indexmap::IndexMap;
 use serde_json::{Value, json};
 
 use super::COMPONENT;
-use crate::model::component::derived::{CHECK_SECONDS, program_plan, run_once};
+use crate::model::component::derived::{CHECK_SECONDS, add_operations, program_plan, run_once};
 use crate::model::part::resources::HeapRule;
 use crate::model::part::secret::SecretKey;
 use crate::model::part::workload::Workload;
 use crate::model::resolved::{Context, Files, Instance, InstancePlan, JOB, Java, Properties, Tls};
 
-/// A Job with Kafka's commands.
+/// A Job that runs `dev.cpgen.Operate` in the image of the brokers.
 pub struct Step<'a> {
     /// The role of the Job: `app.kubernetes.io/component`.
     pub role: &'static str,
@@ -54,6 +54,7 @@ impl Step<'_> {
         self.files
             .file("start.sh", self.script)
             .file("functions.sh", "part/functions.sh")
+            // Only users' copies of earlier scripts source these two.
             .file("complete.sh", "kraft/complete.sh")
             .file("stopped.sh", "kraft/stopped.sh")
             .text(plan.java.log4j_file(), plan.java.log4j(&workload.logging))
@@ -62,6 +63,7 @@ impl Step<'_> {
         instance.storage.mount("tmp", "/tmp", true, json!({ "emptyDir": {} }));
         instance.add_objects(&plan, JOB);
         run_once(&mut instance, Some(CHECK_SECONDS));
+        add_operations(&mut instance);
         instance
     }
 }

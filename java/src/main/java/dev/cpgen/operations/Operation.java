@@ -34,6 +34,9 @@ public final class Operation {
     /** What the Job that carries replication has to reach. */
     public ReplicationGoal replication;
 
+    /** The stage of a migration to KRaft. */
+    public Migration.Spec migration;
+
     /** What a backup stops and takes. */
     public Backup.Spec backup;
 

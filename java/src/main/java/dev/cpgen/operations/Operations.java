@@ -25,6 +25,9 @@ public final class Operations {
             case "idle":
                 Check.await(Idle.of(operation));
                 break;
+            case "migration":
+                Check.await(Migration.of(operation, client));
+                break;
             case "backup":
                 new Backup(
                                 Kubernetes.connect(),

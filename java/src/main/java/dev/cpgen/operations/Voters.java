@@ -1,10 +1,5 @@
 package dev.cpgen.operations;
 
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,8 +12,6 @@ import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 
 /** The voters are those of the values. It removes the others once they have stopped: one that runs would join again. */
 final class Voters implements Check {
-    private static final int TIMEOUT_MILLIS = 2000;
-
     private final Admin admin;
     private final Set<Integer> wanted;
     private final Predicate<RaftVoterEndpoint> hasStopped;
@@ -51,13 +44,7 @@ final class Voters implements Check {
         return reasons;
     }
 
-    /** True if the name is gone or the connection is refused. A timeout proves nothing. */
     static boolean isGone(RaftVoterEndpoint endpoint) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), TIMEOUT_MILLIS);
-            return false;
-        } catch (IOException error) {
-            return error instanceof UnknownHostException || error instanceof ConnectException;
-        }
+        return Ports.isGone(endpoint.host(), endpoint.port());
     }
 }

@@ -98,7 +98,7 @@ public final class ReloadingEngines implements SslEngineFactory {
         now.checkRenews(served, isIdentity);
         Map<String, Object> next = new HashMap<>(configs);
         next.put(Credentials.CHAIN, new Password(now.chain));
-        next.put(Credentials.KEY, new Password(now.key));
+        next.put(Credentials.KEY, new Password(Pem.text(Pem.key(now.key, now.certificate()))));
         next.put("ssl.truststore.certificates", new Password(now.authorities));
         next.remove(Credentials.TRUST);
         DefaultSslEngineFactory renewed = new DefaultSslEngineFactory();

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -36,12 +37,18 @@ class ReloadTest {
         for (String name : List.of("first", "second")) openssl(name, "/CN=node", "-CA ca.crt -CAkey ca.key");
         openssl("renamed", "/CN=other", "-CA ca.crt -CAkey ca.key");
         openssl("foreign", "/CN=node", "-CA foreign-ca.crt -CAkey foreign-ca.key");
+        // The renewal has a key in SEC1.
+        run("openssl pkey -traditional -in second.key -out sec1.key && mv sec1.key second.key");
         mount("first", "first", "ca");
     }
 
     private void openssl(String name, String subject, String signer) throws Exception {
         String line = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj " + subject
                 + " -keyout " + name + ".key -out " + name + ".crt " + signer;
+        run(line);
+    }
+
+    private void run(String line) throws Exception {
         assertEquals(
                 0,
                 new ProcessBuilder("sh", "-c", line)
@@ -98,6 +105,21 @@ class ReloadTest {
             }
             mount("second", "second", "ca");
             assertHolds("second", engines.keystore());
+        }
+    }
+
+    @Test
+    void keysInPkcs1AndSec1AreReadAndTheStartScriptWrapsThemAlike() throws Exception {
+        Path functions = Path.of("../templates/part/functions.sh").toAbsolutePath();
+        String curve = "ec -pkeyopt ec_paramgen_curve:";
+        for (String kind : List.of("rsa:2048", curve + "prime256v1", curve + "secp384r1", curve + "secp521r1")) {
+            run("openssl req -x509 -nodes -subj /CN=a -keyout a.key -out a.crt -newkey " + kind);
+            run("openssl pkey -traditional -in a.key -out old.key");
+            run("bash -euc '. \"$0\"; pkcs8 \"$(<old.key)\"' '" + functions + "' >wrapped.key");
+            assertFalse(read("old.key").contains("BEGIN PRIVATE KEY"));
+            assertEquals(0, read("wrapped.key").indexOf("-----BEGIN PRIVATE KEY"), kind);
+            X509Certificate certificate = Pem.certificates(read("a.crt")).get(0);
+            assertEquals(Pem.key(read("old.key"), certificate), Pem.key(read("wrapped.key"), certificate), kind);
         }
     }
 
