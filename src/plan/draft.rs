@@ -273,7 +273,13 @@ impl<'a> Draft<'a> {
         let Platform { name: platform, namespace, .. } = self.target.platform.clone();
         let id = checksum(&folders);
         let plan = Plan { format: FORMAT, id, title: title.to_owned(), platform, namespace, start, stages };
-        Ok(Written { plan, about: about.to_owned(), folders, warnings: self.warnings })
+        Ok(Written {
+            plan,
+            minor: self.target.platform.kubernetes_minor,
+            about: about.to_owned(),
+            folders,
+            warnings: self.warnings,
+        })
     }
 
     fn folder_name(&self, number: usize, step: &Step) -> String {

@@ -19,6 +19,7 @@ mod sync;
 mod takeover;
 
 use indexmap::IndexMap;
+use kube_verdict::schema::Minor;
 use kube_verdict::source::{Finding, Findings};
 use kube_verdict::verdict::Exceptions;
 
@@ -56,6 +57,8 @@ pub(crate) struct Written {
     about: String,
     /// The start, the stages, and the detours of rollbacks, by the name of their folder.
     pub folders: IndexMap<String, Folder>,
+    /// The version of Kubernetes for which pages compare the folders.
+    minor: Minor,
     pub warnings: Findings,
 }
 

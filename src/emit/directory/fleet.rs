@@ -8,7 +8,7 @@ use rayon::prelude::*;
 
 use super::file::OutputFile;
 use super::lock::Lock;
-use super::{DirectoryError, Plan, Written, listing, paths, text};
+use super::{DirectoryError, Plan, Written, attributes, listing, paths, text};
 use crate::check::Checked;
 
 /// Texts of platforms that are complete, while others are still being rendered. If one of those fails, nothing is
@@ -121,6 +121,11 @@ impl<'a> Fleet<'a> {
     /// # Errors
     /// The errors of [`directory`](super::directory).
     pub fn write(self, prune: bool) -> Result<Written, DirectoryError> {
+        self.write_marking(prune, attributes::SCRIPTS_AND_JARS)
+    }
+
+    /// Like [`Fleet::write`], with the patterns of the files that `.gitattributes` marks as `generated`.
+    pub(crate) fn write_marking(self, prune: bool, generated: &[&str]) -> Result<Written, DirectoryError> {
         let write = |(platform, files): (&String, &Spooled)| {
             let _lock = Lock::take(&self.dir.join(platform), self.waits)?;
             let texts = self.spool.texts(files).map_err(DirectoryError::io("read", Path::new(TEMPORARY)))?;
@@ -135,6 +140,7 @@ impl<'a> Fleet<'a> {
             all.removed.extend(one.removed);
         }
         all.removed.extend(self.finish(prune)?);
+        attributes::write(&self.dir, generated)?;
         Ok(all)
     }
 

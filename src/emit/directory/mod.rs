@@ -1,5 +1,6 @@
 //! Writes one file per object, into a directory that is under version control.
 
+mod attributes;
 mod error;
 mod file;
 mod files;
@@ -41,7 +42,7 @@ pub struct Written {
 /// atomically, and unchanged files are left alone. If another run is active, calls `waits` and waits for it.
 ///
 /// The paths are listed in `<dir>/.cpgen-manifest`. With `prune`, files in the previous list that are no longer
-/// rendered are removed, but only if they begin with cpgen's comment.
+/// rendered are removed, but only if they begin with cpgen's comment. A `.gitattributes` marks scripts and jars as generated.
 ///
 /// # Errors
 /// Paths that lead out of the directory or through a symbolic link, existing files that cpgen did not write, and errors
@@ -50,7 +51,9 @@ pub fn directory(checked: &Checked, dir: &Path, prune: bool, waits: fn(&Path)) -
     // Before the directory is created, so that a refused path leaves nothing behind.
     let paths = paths(checked)?;
     let _lock = Lock::take(dir, waits)?;
-    Plan::new(dir, "", &paths)?.write(checked.objects().iter().map(text), prune)
+    let written = Plan::new(dir, "", &paths)?.write(checked.objects().iter().map(text), prune)?;
+    attributes::write(dir, attributes::SCRIPTS_AND_JARS)?;
+    Ok(written)
 }
 
 /// Returns the text of the file for an object.

@@ -1,5 +1,6 @@
 //! The pages of a plan: one for each folder, and an overview.
 
+mod changes;
 mod commands;
 
 use std::path::{Path, PathBuf};
@@ -9,6 +10,7 @@ use kube_verdict::source::visible;
 use super::Written;
 use super::format::{Action, Edge, Plan, Restart, Rollback, Stage};
 use crate::values::{from_value, write};
+use changes::changes;
 use commands::commands;
 pub(super) use commands::in_namespace;
 
@@ -26,7 +28,11 @@ pub(super) fn pages(root: &Path, written: &Written) -> Vec<(PathBuf, String)> {
     let mut pages = vec![(root.join(PAGE), overview(root, written, warning))];
     for (name, folder) in &written.folders {
         let parts = match plan.position(name) {
-            Some(position) => stage(root, plan, &plan.stages[position], warning, &folder.about, &folder.then),
+            Some(position) => {
+                let mut parts = stage(root, plan, &plan.stages[position], warning, &folder.about, &folder.then);
+                parts.push(changes(written, plan.before(position), name));
+                parts
+            }
             None => vec![
                 format!("# {name}"),
                 folder.about.clone(),

@@ -1,0 +1,29 @@
+//! The diff at the end of a stage's page.
+
+use kube_verdict::diff::{self, Diff, Origin, report};
+use kube_verdict::source::Source;
+
+use crate::manifest::is_carried_values;
+use crate::plan::Written;
+
+/// Returns what differs between two folders of a plan. The objects that a takeover replaces are in no folder, so their
+/// passwords reach no page.
+pub(super) fn changes(written: &Written, before: &str, stage: &str) -> String {
+    let namespace = written.plan.namespace.as_deref().unwrap_or("default");
+    let [old, new] = [before, stage].map(|name| written.folders[name].checked.objects());
+    let [old, new] = [old, new].map(|objects| {
+        let shown = objects.iter().filter(|object| !is_carried_values(&object.value));
+        let compared = shown.map(|object| {
+            let origin = Origin { source: Source::new(object.template.as_str(), ""), span: None };
+            diff::Object::new(object.value.clone(), origin, namespace, written.minor)
+        });
+        compared.collect()
+    });
+    // The page has restarts and risks above, and its commands avoid what the API server would refuse.
+    let mut outcomes = diff::diff(old, new, written.minor).outcomes;
+    outcomes.iter_mut().for_each(|outcome| outcome.refusals.clear());
+    let report = report::markdown(&Diff { outcomes, ..Diff::default() });
+    // The report's first line counts restarts, of which it knows none here.
+    let objects = report.split_once('\n').map(|(_, rest)| rest.trim()).filter(|rest| !rest.is_empty());
+    format!("## Changes since {before}\n\n{}", objects.unwrap_or("No object changes."))
+}
