@@ -87,6 +87,7 @@ fn scripts_pass_shellcheck() {
         let in_folder = |folder: &str| format!("{}/", project(folder).display());
         let text = text
             .replace("/etc/cpgen/live/gate.sh", &(in_folder("templates/kafka") + "gate.sh"))
+            .replace(". $shared_scripts/", ". /etc/cpgen/config/")
             .replace(". /etc/cpgen/config/node.sh", ". /etc/cpgen/config/fallback.sh\n. /etc/cpgen/config/node.sh")
             .replace(
                 ". /etc/cpgen/config/fallback.sh",

@@ -99,10 +99,13 @@ fn pods_of(objects: &Objects, workload: &Value) -> Vec<Pod> {
         let path = entry["secret"]["items"][0]["path"].as_str().expect("a path");
         files.insert(format!("secrets/{path}"), "secret".to_string());
     }
-    let config_map = objects.get("ConfigMap", &format!("{name}-config"));
-    for (file, text) in config_map["data"].as_object().into_iter().flatten() {
-        if !file.starts_with("log4j") {
-            files.insert(format!("config/{file}"), text.as_str().expect("text").to_string());
+    for volume in ["config", "shared-scripts"] {
+        let config_map =
+            objects.get("ConfigMap", named(volumes, volume)["configMap"]["name"].as_str().expect("a name"));
+        for (file, text) in config_map["data"].as_object().into_iter().flatten() {
+            if !file.starts_with("log4j") {
+                files.insert(format!("{volume}/{file}"), text.as_str().expect("text").to_string());
+            }
         }
     }
     let own = container(workload)["env"].as_array().into_iter().flatten().filter_map(|entry| {

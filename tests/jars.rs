@@ -3,9 +3,13 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256};
 
 use crate::support::binary::project;
+use crate::support::chart::EVERYTHING;
+use crate::support::platform::Objects;
 
 fn files(folder: &str) -> Vec<String> {
     let names = fs::read_dir(project(folder)).expect("a folder").map(|entry| entry.expect("an entry").file_name());
@@ -33,6 +37,31 @@ fn each_jar_fits_client_side_apply() {
     assert_eq!(jars().len(), 8);
     for jar in jars() {
         let encoded = fs::metadata(project(&jar)).expect("a file").len() * 4 / 3;
-        assert!(encoded < 240 << 10, "{jar} has {encoded} bytes in base64: split it");
+        assert!(encoded < 240 << 10, "{jar} has {encoded} bytes in base64: split it, as java/README.md says");
+    }
+}
+
+#[test]
+fn config_maps_name_digest_and_source_and_the_manual_lists_each_jar() {
+    let plugin = format!("{{ url: 'https://example.com/a.zip', checksum: 'sha256:{}' }}", "a".repeat(64));
+    let others = format!(
+        "{{ namespace: a, security: {{ mode: strict }}, kraft: {{ metadataVersion: newest }}, connect: {{ plugins: {{ a: {plugin} }} }} }}"
+    );
+    let mut digests = BTreeSet::new();
+    for map in
+        [EVERYTHING, &others].into_iter().flat_map(|values| Objects::by(&["render", "-f", "-", "-o", "json"], values).0)
+    {
+        for (_, encoded) in map["binaryData"].as_object().into_iter().flatten() {
+            let digest = format!("{:x}", Sha256::digest(STANDARD.decode(encoded.as_str().unwrap()).unwrap()));
+            let annotations = &map["metadata"]["annotations"];
+            assert_eq!(annotations["cpgen.dev/jar-sha256"], digest);
+            assert!(project(annotations["cpgen.dev/jar-source"].as_str().unwrap()).is_dir());
+            digests.insert(digest);
+        }
+    }
+    let page = fs::read_to_string(project("docs/concepts/pods.md")).unwrap();
+    for jar in jars() {
+        assert!(digests.contains(&format!("{:x}", Sha256::digest(fs::read(project(&jar)).unwrap()))), "{jar}");
+        assert!(page.contains(&format!("\n| `{}` |", jar.split('/').nth(1).unwrap())), "{jar}");
     }
 }

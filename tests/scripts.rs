@@ -12,11 +12,14 @@ use std::time::Duration;
 
 use crate::support::binary::{Folder, project};
 use crate::support::entries;
+use crate::support::platform::{Objects, named};
 
 /// Returns all shell scripts below `templates/` with their paths.
 fn scripts() -> Vec<(String, String)> {
     let mut found = Vec::new();
-    for folder in fs::read_dir(project("templates")).unwrap().map(|entry| entry.unwrap().path()) {
+    for folder in
+        fs::read_dir(project("templates")).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_dir())
+    {
         for path in fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
             if path.extension().is_some_and(|end| end == "sh") {
                 found.push((path.display().to_string(), fs::read_to_string(path).unwrap()));
@@ -42,8 +45,6 @@ impl Pod {
         }
         pod.0.write("etc/config/functions.sh", pod.0.read("part/functions.sh"));
         pod.0.write("etc/config/jolokia.sh", pod.0.read("part/jolokia.sh"));
-        pod.0.write("etc/config/complete.sh", pod.0.read("kraft/complete.sh"));
-        pod.0.write("etc/config/stopped.sh", pod.0.read("kraft/stopped.sh"));
         pod.0.write("etc/config/node.sh", pod.0.read("part/node.sh"));
         pod.0.write("etc/live/majority.sh", pod.0.read("part/majority.sh"));
         pod.0.write("etc/live/jolokia.sh", pod.0.read("part/jolokia.sh"));
@@ -87,7 +88,7 @@ fn start_scripts_end_on_sigterm_and_in_the_process_itself() {
     for (path, text) in scripts() {
         let check = Command::new("bash").args(["-n", &path]).status().unwrap();
         assert!(check.success(), "{path}");
-        if !path.ends_with("/start.sh") && !path.ends_with("/start-dynamic.sh") {
+        if !["/start.sh", "/start-dynamic.sh", "/migration.sh", "/quorum.sh"].iter().any(|end| path.ends_with(end)) {
             continue;
         }
         starts += 1;
@@ -95,7 +96,7 @@ fn start_scripts_end_on_sigterm_and_in_the_process_itself() {
         assert_eq!(commands.next(), Some("trap 'exit 143' TERM"), "{path}");
         assert!(commands.next_back().unwrap().starts_with("exec "), "{path}: java must become the first process");
     }
-    assert_eq!(starts, 13);
+    assert_eq!(starts, 15);
 }
 
 #[test]
@@ -374,22 +375,15 @@ fn a_new_cluster_never_replaces_one_that_exists() {
 }
 
 /// The metrics that scripts read.
-const METRICS: [&str; 6] = [
-    "BrokerState",
-    "UnderReplicatedPartitions",
-    "OfflineLogDirectoryCount",
-    "ReassigningPartitions",
-    "ZkMigrationState",
-    "MigratingZkBrokerCount",
-];
+const METRICS: [&str; 3] = ["BrokerState", "UnderReplicatedPartitions", "OfflineLogDirectoryCount"];
 
-/// The answers of the Jolokia of a broker or controller: its [`METRICS`].
-struct Broker(Arc<[AtomicI64; 6]>);
+/// The answers of the Jolokia of a broker: its [`METRICS`].
+struct Broker(Arc<[AtomicI64; 3]>);
 
 impl Broker {
     fn start(host: &str, port: u16) -> Broker {
         let listener = TcpListener::bind((host, port)).unwrap();
-        let numbers = Arc::new([3, 0, 0, 0, 0, 0].map(AtomicI64::new));
+        let numbers = Arc::new([3, 0, 0].map(AtomicI64::new));
         let shared = Arc::clone(&numbers);
         thread::spawn(move || listener.incoming().for_each(|stream| answer(stream.unwrap(), &shared)));
         Broker(numbers)
@@ -401,7 +395,7 @@ impl Broker {
     }
 }
 
-fn answer(mut stream: TcpStream, numbers: &[AtomicI64; 6]) {
+fn answer(mut stream: TcpStream, numbers: &[AtomicI64; 3]) {
     let request = BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty());
     let head: Vec<String> = request.collect();
     let asked = METRICS.iter().position(|name| head.iter().any(|line| line.contains(&format!("name={name}/Value"))));
@@ -494,46 +488,37 @@ fn a_broker_does_not_stop_while_another_is_away() {
 }
 
 #[test]
-fn a_stage_of_a_migration_says_what_it_waits_for() {
+fn a_job_names_its_missing_login_secret() {
+    let objects = Objects::by(&["render", "-f", "tests/releases/9df425b4/values/kraft.yaml", "-o", "json"], "");
+    let is_optional = |pod: &serde_json::Value| {
+        named(&pod["volumes"], "secrets")["projected"]["sources"][0]["secret"]["optional"] == true
+    };
+    let job = &objects.of_kind("Job").next().unwrap()["spec"]["template"]["spec"];
+    assert!(is_optional(job) && !is_optional(objects.pod("orders-kafka")));
+    let env =
+        [("CPGEN_SECRET_KEYS", named(&job["containers"][0]["env"], "CPGEN_SECRET_KEYS")["value"].as_str().unwrap())];
     let pod = Pod::new();
-    let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-    let _brokers = [Broker::start("127.0.0.1", port), Broker::start("127.0.0.2", port)];
-    let controller = Broker::start("127.0.0.3", port);
-    let brokers = "127.0.0.1:1\n127.0.0.2:1\n";
-    let config = [
-        ("stage", "migration-copy\n"),
-        ("brokers", brokers),
-        ("controllers", "127.0.0.3:1\n"),
-        ("login.properties", ""),
-    ];
-    config.iter().for_each(|(name, text)| pod.0.write(&format!("etc/config/{name}"), text));
-    let env = [("CPGEN_JOLOKIA_PORT", port.to_string()), ("CPGEN_CLUSTER_ID", "id".to_string())];
-    let env = env.each_ref().map(|(name, value)| (*name, value.as_str()));
-    controller.0[5].store(1, Ordering::SeqCst);
-    let mut waiting = pod.bash(&["kraft/migration.sh"], &env).spawn().unwrap();
-    let mut lines = BufReader::new(waiting.stdout.take().unwrap()).lines().map(Result::unwrap);
-    let said: Vec<String> = lines.by_ref().take(3).collect();
-    assert_eq!(said, ["waiting:", "127.0.0.3: 1 of 2 brokers take part", "127.0.0.3: the metadata is not copied yet"]);
-    controller.0[4].store(1, Ordering::SeqCst);
-    controller.0[5].store(2, Ordering::SeqCst);
-    assert_eq!(lines.collect::<Vec<_>>(), ["migration-copy is complete"]);
-    assert!(waiting.wait().unwrap().success());
+    pod.0.write("etc/config/client.properties", "");
+    pod.program("kafka-run-class", "");
+    let Output { status, stderr, .. } = pod.bash(&["provisioning/start.sh"], &env).output().unwrap();
+    assert_eq!(status.code(), Some(1));
+    assert_eq!(String::from_utf8(stderr).unwrap(), "FAILED: Secret kafka-users is missing, or has no key clients\n");
+    pod.0.write("etc/secrets/kafka-users/clients/sasl.jaas.config", "login");
+    assert!(pod.bash(&["provisioning/start.sh"], &env).status().unwrap().success());
 }
 
+/// `ReloadTest.java` checks the result for real keys.
 #[test]
-fn a_migration_waits_until_the_disks_are_checked() {
-    let pod = stage("migration-check");
-    pod.0.write(
-        "bin/kafka-run-class",
-        "#!/bin/bash\n[ -e tried ] || { touch tried && echo 'no memory' >&2 && exit 1; }\n",
-    );
-    Command::new("chmod").args(["-R", "+x", "bin"]).current_dir(&pod.0.0).status().unwrap();
-    let env = [("CPGEN_CLUSTER_ID", "id"), ("CPGEN_FREE_SHARE", "0.1")];
-    let job = pod.bash(&["kraft/migration.sh"], &env).output().unwrap();
-    assert_eq!(
-        String::from_utf8(job.stdout).unwrap(),
-        "waiting:\nthe disks cannot be checked: no memory\nmigration-check is complete\n"
-    );
+fn kafka_gets_its_key_in_pkcs8() {
+    let pem = |kind: &str, content: &str| {
+        format!("-----BEGIN {kind}PRIVATE KEY-----\n{content}\n-----END {kind}PRIVATE KEY-----")
+    };
+    let wrapped = pem("", "MBcCAQAwDQYJKoZIhvcNAQEBBQAEAwAAAA==");
+    let pod = Pod::new();
+    for key in [&pem("RSA ", "AAAA"), &wrapped] {
+        pod.0.write("etc/secrets/tls/tls.key/listener.name.a.ssl.keystore.key", key);
+        assert_eq!(entries(&pod.say("secret_properties", &[]))[0].1, wrapped);
+    }
 }
 
 #[test]
@@ -559,53 +544,14 @@ fn ksqldb_gets_a_trust_store_with_the_empty_password() {
     assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains("-storetype JKS"));
 }
 
-/// Returns the pod of a stage's Job. All metrics are 0, and the Job ends with 99 instead of waiting a third time.
-fn stage(name: &str) -> Pod {
-    let pod = Pod::new();
-    let jolokia = r#"value() { echo 0; }; answer() { echo '"value":"id"'; }"#;
-    for (file, text) in [("stage", name), ("login.properties", ""), ("jolokia.sh", jolokia)] {
-        pod.0.write(&format!("etc/config/{file}"), text);
-    }
-    for file in ["brokers", "controllers", "zookeeper"] {
-        pod.0.write(&format!("etc/config/{file}"), "node-0.localhost:1\n");
-    }
-    pod.program("sleep", "echo >>slept; [ $(wc -l <slept) -lt 3 ] || exit 99");
-    pod
-}
-
-/// Runs the script of a stage, and returns its exit code and output.
-fn run_stage(pod: &Pod) -> (i32, String) {
-    let job = pod.bash(&["kraft/migration.sh"], &[("CPGEN_FREE_SHARE", "0.1")]).output().unwrap();
-    let text = String::from_utf8([job.stdout, job.stderr].concat()).unwrap();
-    assert_eq!(job.status.success(), text.contains("is complete"), "{text}");
-    (job.status.code().unwrap(), text)
-}
-
+/// Users' copies of earlier scripts for stages call `complete`.
 #[test]
 fn a_check_that_crashes_fails_its_stage() {
-    let (unset, empty) = (stage("migration-check"), stage("migration-final"));
-    unset.program("kafka-run-class", "");
-    empty.0.write("etc/config/controllers", "");
-    for (pod, reason) in [
-        (unset, "CPGEN_CLUSTER_ID: unbound variable"),
-        (empty, "has no address"),
-        (stage("migration-other"), "there is no stage"),
-    ] {
-        let (code, text) = run_stage(&pod);
-        assert!(code != 0 && text.contains(reason) && text.contains("counts as failed"), "{text}");
-    }
-}
-
-#[test]
-fn a_rollback_frees_the_controller_only_when_the_migration_state_is_gone() {
-    for (answer, is_freed) in [("Node does not exist: /migration", true), ("Insufficient permission", false)] {
-        let pod = stage("migration-back");
-        pod.program("timeout", "exit 1");
-        let shell = r#"echo "$2 $3" >>calls; [ $3 = /controller ] && echo '"kraftControllerEpoch":3' || echo"#;
-        pod.program("zookeeper-shell", &format!("{shell} {answer}"));
-        assert_eq!(run_stage(&pod).0, 99);
-        assert_eq!(pod.0.read("calls").contains("deleteall /controller"), is_freed);
-    }
+    let pod = Pod::new();
+    assert_eq!(pod.say(". kraft/complete.sh; complete stage true", &[]), "stage is complete\n");
+    let job =
+        pod.bash(&["-c", ". kraft/complete.sh; check() { false; :; }; complete stage check"], &[]).output().unwrap();
+    assert!(!job.status.success() && String::from_utf8_lossy(&job.stderr).contains("counts as failed"));
 }
 
 #[test]

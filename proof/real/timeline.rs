@@ -1,6 +1,6 @@
 //! Records the history of the pods in a namespace, from a watch on the API server.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
@@ -102,6 +102,20 @@ impl Timeline {
             }
         }
         left
+    }
+
+    /// Returns the pods that were ready, and then not ready before their deletion began.
+    pub fn faltered(&self) -> BTreeSet<String> {
+        let (mut were_ready, mut faltered) = (BTreeSet::new(), BTreeSet::new());
+        for (_, pod, sight) in self.events() {
+            let Some(sight) = sight else { continue };
+            if sight.ready {
+                were_ready.insert(sight.uid);
+            } else if !sight.leaving && were_ready.contains(&sight.uid) {
+                faltered.insert(pod);
+            }
+        }
+        faltered
     }
 
     /// Returns the container restarts since the start, as pod and reason.

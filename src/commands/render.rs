@@ -11,9 +11,10 @@ use crate::chart::{self, Chart};
 use crate::check::{Checked, check};
 use crate::cli::{Format, Input, Render};
 use crate::emit;
-use crate::manifest::Manifests;
+use crate::manifest::{Manifests, Object};
 use crate::model::{Platform, RUNNER, SyncTool, Values};
 use crate::pipeline;
+use crate::pipeline::sharing::{is_shared_scripts, mounts_shared_scripts};
 use crate::render::{self, Templates};
 use crate::values::{Tree, nearest};
 
@@ -146,7 +147,11 @@ fn only(checked: Checked, wanted: &[String]) -> Result<Checked, Failure> {
             return Err(wrong_flag("--show-only", format!("nothing that is rendered is called `{what}`"), fix));
         }
     }
-    Ok(checked.only(|object| wanted.iter().any(|what| object.is_called(what))))
+    // A whole component comes with the scripts that its pods need, so that it can be applied alone.
+    let is_whole = |object: &&Object| wanted.iter().any(|what| what == object.component());
+    let needs_scripts = checked.objects().iter().filter(is_whole).any(mounts_shared_scripts);
+    Ok(checked
+        .only(|object| wanted.iter().any(|what| object.is_called(what)) || needs_scripts && is_shared_scripts(object)))
 }
 
 /// Tells the user at once why the command does not continue.

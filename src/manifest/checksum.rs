@@ -33,6 +33,20 @@ const WORKLOADS: [&str; 3] = ["StatefulSet", "Deployment", "DaemonSet"];
 /// In the files below `/etc/cpgen`, comments and shell functions that the pod never calls do not count either.
 /// A Job that runs on every change gets a name of its own for each. Must run after the patches, which may change data.
 pub fn stamp(manifests: &mut Manifests) {
+    stamp_pods(manifests);
+    name_jobs(manifests);
+}
+
+/// The second half of [`stamp`]. The pod of a Job is immutable, so nothing may change it afterwards.
+pub(crate) fn name_jobs(manifests: &mut Manifests) {
+    for job in manifests.objects.iter_mut().filter(|object| runs_on_change(object)) {
+        let sum = Sha256::digest(canonical(job.value.get("spec")));
+        job.value["metadata"]["name"] = format!("{}-{sum:.10x}", job.name()).into();
+    }
+}
+
+/// The first half of [`stamp`].
+pub(crate) fn stamp_pods(manifests: &mut Manifests) {
     let read = manifests.objects.par_iter().filter(|object| object.kind() == "ConfigMap" && !reloads(&object.value));
     let all: ConfigMaps = read.map(|object| ((object.namespace(), object.name()), Content::of(object))).collect();
     let checksums: Vec<_> = manifests.objects.par_iter().map(|object| checksum(object, &all)).collect();
@@ -43,10 +57,6 @@ pub fn stamp(manifests: &mut Manifests) {
                 files.insert((object.namespace().map(str::to_owned), name.to_owned()), checksum.clone());
             }
             annotate_pods(object, checksum);
-        }
-        if runs_on_change(object) {
-            let sum = Sha256::digest(canonical(object.value.get("spec")));
-            object.value["metadata"]["name"] = format!("{}-{sum:.10x}", object.name()).into();
         }
     }
     for object in manifests.objects.iter_mut().filter(|object| object.kind() == "ConfigMap") {
@@ -80,7 +90,7 @@ pub fn reloads(object: &Value) -> bool {
 }
 
 /// Returns the names of the ConfigMaps that the pods of a workload refer to, sorted.
-fn config_maps(workload: &Value) -> BTreeSet<&str> {
+pub(crate) fn config_maps(workload: &Value) -> BTreeSet<&str> {
     let mut names = BTreeSet::new();
     for volume in pod_volumes(workload) {
         names.extend(text(volume, "/configMap/name"));

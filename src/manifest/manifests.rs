@@ -59,6 +59,10 @@ impl Manifests {
         &self.objects
     }
 
+    pub(crate) fn objects_mut(&mut self) -> &mut [Object] {
+        &mut self.objects
+    }
+
     fn take(&mut self, mut value: Value, place: &Place, findings: &mut Findings) {
         if let Some(items) = list_items(&mut value) {
             items.into_iter().for_each(|item| self.take(item, place, findings));

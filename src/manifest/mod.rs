@@ -14,6 +14,7 @@ mod reference;
 mod script;
 
 pub use checksum::{CHECKSUM_ANNOTATION, RELOAD_ANNOTATION, reloads, stamp};
+pub(crate) use checksum::{config_maps, name_jobs, stamp_pods};
 pub use labels::{label, labels_at, selects};
 pub use manifests::Manifests;
 pub(crate) use marks::{

@@ -8,7 +8,9 @@ use super::component::zookeeper::Zookeeper;
 use super::component::{COMPONENTS, mirroring, operations};
 use super::gitops::{self, ResolvedRunner};
 use super::part::version::{NEWER_KUBERNETES, newer_kubernetes};
-use super::resolved::{Cluster, Context, Instance, License, TemplateObject, check_naming, check_reference, protect};
+use super::resolved::{
+    Cluster, Context, Instance, License, TemplateObject, check_naming, check_reference, protect, scripts,
+};
 use super::section::*;
 use super::security::{self, Certificate};
 use super::task::{Planned, Task};
@@ -62,6 +64,9 @@ pub struct Platform {
     /// The list of current provisioning Jobs. Every platform has it, so that leftover Jobs learn that they are.
     #[serde(skip)]
     pub provisioning_index: TemplateObject,
+    /// The ConfigMap with the scripts that all components share.
+    #[serde(skip)]
+    pub(crate) shared_scripts: TemplateObject,
     /// What `gitops.runner` asks for.
     #[serde(skip)]
     pub(crate) runner: Option<ResolvedRunner>,
@@ -162,6 +167,7 @@ pub(crate) fn resolve_planned(
         pull_policy: values.images.pull_policy,
         extra: values.extra.clone(),
         provisioning_index: super::component::provisioning::index(&context, &instances),
+        shared_scripts: scripts::config_map(&context),
         cert_manager: security::cert_manager(&context, &certificates),
         certificates,
         runner: gitops::resolve(&context),

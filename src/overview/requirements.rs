@@ -8,7 +8,7 @@ use crate::manifest::Object;
 use crate::model::Platform;
 use crate::model::component::provisioning::LOGINS_VOLUME;
 use crate::model::part::format::is_host;
-use crate::model::resolved::Audience;
+use crate::model::resolved::{Audience, SECRETS_VOLUME};
 
 /// The name of a requirement that the cluster chooses itself.
 pub const DEFAULT: &str = "(default)";
@@ -186,7 +186,8 @@ impl<'a> Found<'a> {
             self.add("PersistentVolumeClaim", text(&volume["persistentVolumeClaim"]["claimName"]));
             self.add_keys("Secret", &volume["secret"], "secretName", items(&volume["secret"], "items"));
             self.add_keys("ConfigMap", &volume["configMap"], "name", items(&volume["configMap"], "items"));
-            let has_logins = volume["name"] == LOGINS_VOLUME && ["Job", "CronJob"].contains(&object.kind());
+            let has_logins = (volume["name"] == LOGINS_VOLUME || volume["name"] == SECRETS_VOLUME)
+                && ["Job", "CronJob"].contains(&object.kind());
             for source in items(&volume["projected"], "sources") {
                 let required = has_logins.then(|| json!({ "name": source["secret"]["name"] }));
                 let secret = required.as_ref().unwrap_or(&source["secret"]);

@@ -2,6 +2,7 @@
 
 pub(crate) mod carried;
 mod kafka;
+pub(crate) mod sharing;
 pub(crate) mod staged;
 
 use std::mem::take;
@@ -12,7 +13,7 @@ use kube_verdict::verdict::Exceptions;
 use serde_json::Value;
 
 use crate::check::{Checked, check, check_beside};
-use crate::manifest::{Manifests, Patch, is_cluster_wide, label, patch, place, sort, stamp};
+use crate::manifest::{Manifests, Patch, is_cluster_wide, label, name_jobs, patch, place, sort, stamp_pods};
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::model::task::Planned;
 use crate::model::{FORMATS, PlacedPatch, Platform, Values, resolve_planned};
@@ -103,7 +104,8 @@ pub(crate) fn manifests(
     checked.ok_or_else(|| take(findings))
 }
 
-/// Renders the templates, and applies patches, label, checksums and apply order. The objects carry `values`, if there are any.
+/// Renders the templates, and applies patches, label, checksums, shared scripts and apply order.
+/// The objects carry `values`, if there are any.
 fn objects(
     platform: &Platform,
     values: Option<(&Tree, &Value, StagedSettings)>,
@@ -128,7 +130,9 @@ fn objects(
         manifests.retain(|object| !is_cluster_wide(object, platform.kubernetes_minor));
     }
     label(&mut manifests, PLATFORM_LABEL, &platform.name);
-    stamp(&mut manifests);
+    stamp_pods(&mut manifests);
+    sharing::share_scripts(&mut manifests, templates)?;
+    name_jobs(&mut manifests);
     sort(&mut manifests);
     Ok(manifests)
 }

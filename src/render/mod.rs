@@ -13,10 +13,12 @@ use base64::engine::general_purpose::STANDARD;
 use kube_verdict::source::{Finding, Findings, Place, Source};
 use rayon::prelude::*;
 use serde_json::Map;
+use sha2::{Digest, Sha256};
 use tera::{Context, Tera, Value};
 
 use crate::model::Platform;
-use crate::model::resolved::TemplateObject;
+use crate::model::resolved::jars::Jar;
+use crate::model::resolved::{TemplateObject, scripts};
 use crate::renamed;
 pub use engine::parse;
 pub use rendered::Rendered;
@@ -65,6 +67,7 @@ fn jobs<'a>(platform: &'a Platform, templates: &Templates) -> Vec<Job<'a>> {
             object: Some(Cow::Borrowed(object)),
         }
     };
+    jobs.push(job("part", scripts::FOLDER, None, &platform.shared_scripts));
     for instance in &platform.instances {
         let value = Value::from_serializable(instance);
         let own = instance.objects.iter();
@@ -103,8 +106,8 @@ impl Job<'_> {
     }
 }
 
-/// Returns `object` with the contents of its static files as further entries of `data`, or of `binaryData` if they are
-/// not text.
+/// Returns `object` with the contents of its static files as further entries of `data`. A jar goes into `binaryData`,
+/// and annotations name its digest and its source.
 fn with_files<'a>(object: &'a TemplateObject, templates: &Templates) -> Result<Cow<'a, TemplateObject>, tera::Error> {
     if object.files.is_empty() {
         return Ok(Cow::Borrowed(object));
@@ -120,7 +123,13 @@ fn with_files<'a>(object: &'a TemplateObject, templates: &Templates) -> Result<C
         let missing = || tera::Error::message(format!("there is no file `{path}` for `{name}` of {}", object.name));
         let (field, content) = match templates.text(path) {
             Some(text) => ("data", text.to_owned()),
-            None => ("binaryData", STANDARD.encode(Templates::binary(path).ok_or_else(missing)?)),
+            None => {
+                let jar = path.strip_suffix("/cpgen.jar").and_then(Jar::in_folder);
+                let (jar, bytes) = jar.zip(Templates::binary(path)).ok_or_else(missing)?;
+                whole.annotations.insert("cpgen.dev/jar-sha256".into(), format!("{:x}", Sha256::digest(bytes)));
+                whole.annotations.insert("cpgen.dev/jar-source".into(), jar.source());
+                ("binaryData", STANDARD.encode(bytes))
+            }
         };
         whole.fields.entry(field).or_insert(serde_json::Value::Null)[name] = content.into();
     }

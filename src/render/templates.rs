@@ -32,7 +32,7 @@ static SHARED: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
 /// The built-in text files, by their path below `templates/`.
 static BUILT_IN: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
     let mut files: BTreeMap<&str, &str> = SHARED.iter().map(|(path, text)| (path.as_str(), text.as_str())).collect();
-    let mut open = vec![&FOLDER];
+    let mut open = Vec::from_iter(FOLDER.dirs());
     while let Some(folder) = open.pop() {
         files.extend(folder.files().filter_map(|file| Some((file.path().to_str()?, file.contents_utf8()?))));
         open.extend(folder.dirs());
@@ -88,6 +88,11 @@ impl Templates {
             Some(text) => Some(text),
             None => BUILT_IN.get(path).copied(),
         }
+    }
+
+    /// True if a built-in file has exactly this text.
+    pub(crate) fn is_built_in_text(text: &str) -> bool {
+        BUILT_IN.values().any(|built_in| *built_in == text)
     }
 
     /// Returns the content of a built-in file that is not text.

@@ -27,7 +27,8 @@ keep_config() {
   fi
   [ ! -d "$kept" ] || return 0
   mkdir -p "$kept.new"
-  for file in "$config"/*; do
+  # The shared scripts take the place of their loaders.
+  for file in "$config"/* ${shared_scripts:+"$shared_scripts"/*}; do
     IFS= read -rd '' text <"$file" || true
     printf %s "${text//"$config"/$kept}" >"$kept.new/${file##*/}"
   done
@@ -154,15 +155,38 @@ trust_store() {
   echo "/tmp/trust/${1##*/}"
 }
 
+# der TAG BYTES: prints a value of ASN.1. Each byte is written as a blank and two hex digits.
+der() {
+  local size=$((${#2} / 3)) long=
+  ((size < 128)) || long=' 81'
+  ((size < 256)) || printf -v long ' 82 %02x' $((size >> 8))
+  printf ' %s%s %02x%s' "$1" "$long" $((size & 255)) "$2"
+}
+
+# pkcs8 PEM: prints a key in PKCS#1 or SEC1 as PKCS#8, the only format that Kafka reads, and any other text as it is.
+pkcs8() {
+  local block='BEGIN (RSA|EC) PRIVATE KEY-----([^-]+)-----END' curve=' a0 0[7a]( 06 08.{24}| 06 05.{15})( a1|$)' key
+  local algorithm=' 06 09 2a 86 48 86 f7 0d 01 01 01 05 00' # rsaEncryption, or below ecPublicKey with the key's curve
+  [[ $1 =~ $block ]] || { printf %s "$1" && return; }
+  key=$(base64 -di <<<"${BASH_REMATCH[2]}" | od -An -v -tx1 | tr -d '\n')
+  [[ ${BASH_REMATCH[1]} == RSA || ! $key =~ $curve ]] || algorithm=" 06 07 2a 86 48 ce 3d 02 01${BASH_REMATCH[1]}"
+  key=$(der 30 " 02 01 00$(der 30 "$algorithm")$(der 04 "$key")")
+  printf '%s\n' '-----BEGIN PRIVATE KEY-----' "$(printf %b "${key// /\\x}" | base64 -w 64)" '-----END PRIVATE KEY-----'
+}
+
 # secret_properties: prints a property for each mounted key of a Secret. The file is SECRET/KEY/PROPERTY. A property that
 # ends in `.location` wants the file itself, others what is in it.
 secret_properties() {
   local file text key
+  for key in ${CPGEN_SECRET_KEYS:-}; do
+    [ -d "/etc/cpgen/secrets/$key" ] || { echo "FAILED: Secret ${key%/*} is missing, or has no key ${key#*/}" >&2 && exit 1; }
+  done
   for file in /etc/cpgen/secrets/*/{,.[!.]}*/*; do
     [ -f "$file" ] || continue
     text=$file
     [[ $file == *.location ]] || text=$(tr '\0' '\377' <"$file") # a NUL would get lost; 377 is in no UTF-8 text
     [[ $file != *.truststore.location ]] || text=$(trust_store "$file")
+    [[ $file != *ssl.keystore.key ]] || text=$(pkcs8 "$text")
     printf '%s=' "${file##*/}"
     if ! escaped "$text"; then
       file=${file#/etc/cpgen/secrets/}

@@ -63,6 +63,12 @@ const ANNOTATIONS: &[Entry] = &[
         "pods",
         "A checksum of what the pod reads at its start. A new one [restarts it](../concepts/rolling.md#when-pods-restart).",
     ],
+    [
+        "cpgen.dev/jar-sha256",
+        "ConfigMaps",
+        "The digest of the jar in it, [which you can check](../concepts/pods.md#check-a-jar).",
+    ],
+    ["cpgen.dev/jar-source", "ConfigMaps", "The folder of cpgen's repository with the main source of that jar."],
     ["cpgen.dev/reload", "ConfigMaps", "`live`: pods read it again by themselves, so it is no part of the checksum."],
     [
         "cpgen.dev/run",

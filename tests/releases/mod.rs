@@ -6,7 +6,8 @@ mod release;
 
 use serde_json::{Value, json};
 
-use release::{Session, releases};
+use release::Session;
+pub use release::releases;
 
 /// Runs the command lines, and looks for every flag, key, rule, template, variable, shell function and JSON field.
 #[test]

@@ -13,6 +13,7 @@ use super::{Case, Shape, Shared, When};
 use crate::real::build::Line;
 use crate::real::client::Client;
 use crate::real::cluster::Cluster;
+use crate::real::cluster::api::{has, name};
 use crate::real::cluster::process::wait;
 use crate::real::platform::{Platform, project};
 use crate::real::stand::Stand;
@@ -21,7 +22,18 @@ use crate::real::timeline::Timeline;
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
     Case { name: "upgrading::7_9_to_8", shape: Shape::Real(Shared::Nothing), when: When::Long, run: from_7_9_to_8 },
-    Case { name: "upgrading::cpgen", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run: from_release },
+    Case {
+        name: "upgrading::cpgen_e6a9441",
+        shape: Shape::Real(Shared::Nothing),
+        when: When::LongNewest,
+        run: |stand| from_release(stand, RELEASE),
+    },
+    Case {
+        name: "upgrading::cpgen_9df425b4",
+        shape: Shape::Real(Shared::Nothing),
+        when: When::LongNewest,
+        run: |stand| from_release(stand, "tests/releases/9df425b4"),
+    },
 ];
 
 fn from_7_9_to_8(stand: &mut Stand) -> Result<String> {
@@ -55,16 +67,17 @@ fn from_7_9_to_8(stand: &mut Stand) -> Result<String> {
     Ok(format!("rolled in {seconds:.0} s under a producer, one pod of a kind at a time; {} records intact", all.len()))
 }
 
-/// The release whose manifests are applied first.
+/// The last release whose pods keep no copy of their configuration.
 pub const RELEASE: &str = "tests/releases/e6a9441";
 
 const ADMIN: &str = r#"org.apache.kafka.common.security.plain.PlainLoginModule required username="admin" password="a""#;
 const SHOP: &str = r#"org.apache.kafka.common.security.scram.ScramLoginModule required username="shop" password="s""#;
 
-fn from_release(stand: &mut Stand) -> Result<String> {
+/// Plain kubectl applies today's manifests over those of a release, under writes.
+fn from_release(stand: &mut Stand, release: &str) -> Result<String> {
     stand.clear()?;
     let platform =
-        Platform::of_values(Path::new(&project(&format!("{RELEASE}/values/kraft.yaml"))), "orders", "released");
+        Platform::of_values(Path::new(&project(&format!("{release}/values/kraft.yaml"))), "orders", "released");
     platform.make_namespace(&stand.cluster)?;
     stand.changed_to(platform.clone());
     let cluster = &stand.cluster;
@@ -73,7 +86,7 @@ fn from_release(stand: &mut Stand) -> Result<String> {
         let secret = json!({ "apiVersion": "v1", "kind": "Secret", "metadata": { "name": name }, "stringData": data });
         cluster.apply(&secret.to_string(), &["-n", &platform.namespace])?;
     }
-    cluster.apply(&fs::read_to_string(project(&format!("{RELEASE}/manifests/kraft.yaml")))?, &[])?;
+    cluster.apply(&fs::read_to_string(project(&format!("{release}/manifests/kraft.yaml")))?, &[])?;
     settle(cluster, &platform)?;
 
     let sasl = |mechanism, login| {
@@ -91,6 +104,7 @@ fn from_release(stand: &mut Stand) -> Result<String> {
     }
 
     let producer = shop.produce("orders", None, Some(100), "")?;
+    let killed = outlive_config_maps(cluster, &platform)?;
     let timeline = Timeline::start(cluster, &platform.namespace)?;
     platform.apply(cluster)?;
     settle(cluster, &platform)?;
@@ -98,8 +112,19 @@ fn from_release(stand: &mut Stand) -> Result<String> {
     ensure!(late.failed == 0 && !late.values.is_empty(), "{} records failed: {}", late.failed, late.reason);
     for component in ["kraft", "kafka"] {
         let most = timeline.most_down(|pod| pod.starts_with(&format!("{}-{component}-", platform.name)));
-        ensure!(most <= 1, "{most} pods of {component} were down at once");
+        ensure!(most == 1, "{most} pods of {component} were down at once");
     }
+    ensure!(faltered(&timeline).is_empty(), "not Ready before their turn: {:?}", faltered(&timeline));
+    let failed_hooks = cluster.ask(&[
+        "get",
+        "events",
+        "-n",
+        &platform.namespace,
+        "--field-selector=reason=FailedPreStopHook",
+        "-o",
+        "name",
+    ])?;
+    ensure!(failed_hooks.trim().is_empty(), "hooks have failed: {failed_hooks}");
     let all = &sent.values | &late.values;
     let lost = shop.missing("orders", &all)?;
     ensure!(lost == 0, "{lost} of {} records are lost", all.len());
@@ -107,9 +132,49 @@ fn from_release(stand: &mut Stand) -> Result<String> {
     ensure!(before.is_subset(&after), "gone: {:#?}\nnew: {:#?}", &before - &after, &after - &before);
     stand.clear()?;
     Ok(format!(
-        "upgraded in {seconds:.0} s under a producer; {} records, topics, ACLs, users, connector and PVCs intact",
+        "old pods stayed Ready, and {killed} came back from a kill; upgraded in {seconds:.0} s under a producer; \
+         {} records, topics, ACLs, users, connector and PVCs intact",
         all.len()
     ))
+}
+
+/// Returns the servers that have lost their readiness. The pods of Jobs lose it when they end.
+fn faltered(timeline: &Timeline) -> Vec<String> {
+    timeline.faltered().into_iter().filter(|pod| !pod.contains("-provisioning-")).collect()
+}
+
+/// Applies only the ConfigMaps, because a quick roll could replace a pod before its kubelet has updated the files. Then all old
+/// nodes must pass their probes, and a broker must come back from a kill. Returns its name.
+fn outlive_config_maps(cluster: &Cluster, platform: &Platform) -> Result<String> {
+    let timeline = Timeline::start(cluster, &platform.namespace)?;
+    platform.with(&["--show-only", "ConfigMap"]).apply(cluster)?;
+    let nodes = [platform.pods(cluster, "kafka")?, platform.pods(cluster, "kraft")?].concat();
+    for pod in &nodes {
+        let exec =
+            |command: &[&str]| cluster.ask(&[&["exec", "-n", &platform.namespace, name(pod), "--"], command].concat());
+        wait("the new files in an old pod", Duration::from_secs(180), || {
+            ensure!(
+                exec(&["cat", "/etc/cpgen/config/functions.sh"])?.contains("shared-scripts"),
+                "{} has the old ones",
+                name(pod)
+            );
+            Ok(())
+        })?;
+        if let Some(probe) = pod["spec"]["containers"][0]["readinessProbe"]["exec"]["command"].as_array() {
+            exec(&probe.iter().filter_map(Value::as_str).collect::<Vec<_>>())?;
+        }
+    }
+    let killed = name(&nodes[0]);
+    cluster.signal(&nodes[0], "KILL")?;
+    wait("the killed broker to be Ready", Duration::from_secs(BOOT), || {
+        let is_back = platform.pods(cluster, "kafka")?.iter().any(|pod| {
+            name(pod) == killed && pod["status"]["containerStatuses"][0]["restartCount"] == 1 && has(pod, "Ready")
+        });
+        ensure!(is_back, "restarts: {:?}", timeline.restarts());
+        Ok(())
+    })?;
+    ensure!(faltered(&timeline) == [killed], "not Ready with the new files: {:?}", faltered(&timeline));
+    Ok(killed.to_owned())
 }
 
 /// Waits until all workloads have rolled out and the provisioning Jobs are complete.

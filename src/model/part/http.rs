@@ -7,7 +7,7 @@ use super::secret::SecretKey;
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct HttpTls {
-    /// Secret with `tls.crt`, `tls.key` (PKCS#8) and `ca.crt`, from which the pods make their key stores. With `password`,
+    /// Secret with `tls.crt`, `tls.key` and `ca.crt`, from which the pods make their key stores. With `password`,
     /// it has `keystore.jks` and `truststore.jks` instead.
     pub secret: String,
     /// The password of `keystore.jks` and `truststore.jks`. Unset: the Secret has PEM files.

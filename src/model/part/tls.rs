@@ -2,11 +2,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// TLS on a listener. Certificates come from Secrets of type `kubernetes.io/tls`, as cert-manager writes them:
-/// `tls.crt` and `tls.key`. The key must be in PKCS#8, the only PEM format that Kafka reads (KIP-651).
+/// `tls.crt` and `tls.key`. The key may be in PKCS#8, PKCS#1 or SEC1.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct ListenerTls {
-    /// Secret with the certificate of the brokers (`tls.crt`) and its key (`tls.key`, in PKCS#8 format).
+    /// Secret with the certificate of the brokers (`tls.crt`) and its key (`tls.key`).
     /// Empty: set key stores of your own in `kafka.config`.
     pub secret: String,
     /// Key in the Secret with the CA certificate that brokers and the platform's components trust. Empty: the CAs that

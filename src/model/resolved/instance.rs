@@ -392,6 +392,14 @@ impl Instance {
         }
     }
 
+    /// Lets a Job fail with the name of a missing Secret. Its pod would otherwise wait for the volume until the deadline.
+    pub(crate) fn fail_without_secrets(&mut self) {
+        let keys = Vec::from_iter(self.storage.make_secrets_optional());
+        if !keys.is_empty() {
+            self.env.push(pod::env("CPGEN_SECRET_KEYS", keys.join(" ")));
+        }
+    }
+
     /// Adds a ConfigMap and mounts it at `/etc/cpgen/<volume>`. With `live` its files are reread, so a change restarts
     /// no pods.
     pub fn add_config_map(&mut self, template: &'static str, volume: &str, files: Files, live: bool) {

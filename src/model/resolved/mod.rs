@@ -15,6 +15,7 @@ mod files;
 mod free_form;
 mod http;
 mod instance;
+pub(crate) mod jars;
 mod kept;
 mod labels;
 mod naming;
@@ -23,6 +24,7 @@ mod passwords;
 mod placement;
 mod pod;
 mod properties;
+pub(crate) mod scripts;
 mod secret_files;
 mod security;
 mod service;
@@ -75,3 +77,4 @@ pub(crate) use topics::{SELF_BALANCING, TIERED_STORAGE, check_tiered, enable_mig
 pub use topics::{default_min_isr, default_replicas, enterprise, replication, topic_defaults};
 
 pub use crate::moved::in_resolved::*;
+pub(crate) use volumes::SECRETS_VOLUME;

@@ -1,4 +1,4 @@
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use indexmap::IndexMap;
 use kube_verdict::source::{Findings, excerpt};
@@ -16,6 +16,10 @@ use crate::model::part::workload::Workload;
 
 /// The size in bytes below which a disk is probably a mistake.
 const SMALLEST_DISK: u64 = 1 << 30;
+
+/// The volume with the keys of Secrets that become properties.
+pub(crate) const SECRETS_VOLUME: &str = "secrets";
+const SECRETS_PATH: &str = "/etc/cpgen/secrets";
 
 /// A claim template of a StatefulSet.
 #[derive(Clone, Debug, Serialize)]
@@ -111,8 +115,23 @@ impl Volumes {
             .map(|(property, at)| secret_file(&at.secret, &at.key, &format!("{}/{}/{property}", at.secret, at.key)))
             .collect();
         if !sources.is_empty() {
-            self.mount("secrets", "/etc/cpgen/secrets", false, json!({ "projected": { "sources": sources } }));
+            self.mount(SECRETS_VOLUME, SECRETS_PATH, false, json!({ "projected": { "sources": sources } }));
         }
+    }
+
+    /// Lets the pod start without the Secrets of [`Volumes::secret_files`]. Returns each as `SECRET/KEY`.
+    pub(crate) fn make_secrets_optional(&mut self) -> BTreeSet<String> {
+        // A volume of the user may have this name too.
+        let is_own = self.mounts.iter().any(|mount| mount["mountPath"] == SECRETS_PATH);
+        let volume = self.volumes.iter_mut().find(|volume| is_own && volume["name"] == SECRETS_VOLUME);
+        let sources = volume.and_then(|volume| volume.pointer_mut("/projected/sources")?.as_array_mut());
+        let key = |source: &mut Value| {
+            let (key, _property) = source["secret"]["items"][0]["path"].as_str()?.rsplit_once('/')?;
+            let key = key.to_owned();
+            source["secret"]["optional"] = true.into();
+            Some(key)
+        };
+        sources.into_iter().flatten().filter_map(key).collect()
     }
 
     /// Reports disks with invalid labels, disks that are too small, and disks with the name of another volume, which the

@@ -6,6 +6,7 @@ use serde_json::{Map, Value, json};
 use crate::model::part::image::Image;
 use crate::model::part::resources::HeapRule;
 use crate::model::part::workload::{Exporter, Workload};
+use crate::model::resolved::jars::Jar;
 use crate::model::resolved::{
     Component, Context, Files, Handler, Instance, InstancePlan, JOB, Java, Kafka, METRICS, Node, Properties,
     TemplateObject,
@@ -51,6 +52,10 @@ pub fn run_on_change(instance: &mut Instance) {
 /// Like [`run_on_change`], for a Job that stays with its log, so that the next apply does not start it again. It is no hook
 /// of Argo CD, because a hook counts for no health and holds back the next sync.
 pub(crate) fn run_once(instance: &mut Instance, deadline_seconds: Option<u32>) {
+    // A Job without a deadline may have to restore service, so it waits for its Secrets.
+    if deadline_seconds.is_some() {
+        instance.fail_without_secrets();
+    }
     let Some(job) = instance.objects.iter_mut().find(|object| object.template == JOB) else { return };
     job.fields.extend(job_limits());
     job.fields.insert("ttlSecondsAfterFinished".into(), Value::Null);
@@ -141,9 +146,6 @@ pub fn check_program(context: &Context, workload: &Workload, first: (u32, u32), 
     }
 }
 
-/// The folders of `templates/` whose jars need the shared one. Together they would not fit into one ConfigMap.
-const SPLIT_PROGRAMS: [&str; 2] = ["operations", "provisioning"];
-
 /// Mounts the ConfigMap `name` with the jar of the instance's component. Its owner also renders it.
 pub fn add_program(instance: &mut Instance, name: String, is_owner: bool) {
     mount_program(instance, name, instance.component, is_owner);
@@ -154,27 +156,29 @@ pub fn add_operations(instance: &mut Instance) {
     mount_program(instance, format!("{}-program", instance.name), "operations", true);
 }
 
-/// Mounts the jar in a folder of `templates/`, and beside it the shared jar if its `Class-Path` names that.
+/// Mounts the jar in a folder of `templates/`, and beside it its further parts.
 pub(super) fn mount_program(instance: &mut Instance, name: String, folder: &str, is_owner: bool) {
-    let source = |name: &str| json!({ "configMap": { "name": name } });
-    let shared = SPLIT_PROGRAMS.contains(&folder).then(|| format!("{}-shared", name.trim_end_matches("-program")));
-    let volume = match &shared {
-        Some(shared) => json!({ "projected": { "sources": [source(&name), source(shared)] } }),
-        None => source(&name),
-    };
-    instance.storage.mount("program", "/etc/cpgen/program", false, volume);
-    if !is_owner {
-        return;
-    }
-    let jar = |key: &str, folder: &str| {
+    let config_map = |key: &str, folder: &str| {
         let mut files = Files::default();
         files.file(key, &format!("{folder}/cpgen.jar"));
         instance.config_map("configmap-program.yaml", "program", files)
     };
-    let own = TemplateObject { name, ..jar("cpgen.jar", folder) };
-    let file = "configmap-shared.yaml".to_owned();
-    let shared = shared.map(|name| TemplateObject { name, file, ..jar("shared.jar", "shared") });
-    instance.objects.extend(std::iter::once(own).chain(shared));
+    let parts = Jar::in_folder(folder).into_iter().flat_map(|jar| jar.parts).map(|part| TemplateObject {
+        name: format!("{}-{part}", name.trim_end_matches("-program")),
+        file: format!("configmap-{part}.yaml"),
+        ..config_map(&format!("{part}.jar"), part)
+    });
+    let main = TemplateObject { name: name.clone(), ..config_map("cpgen.jar", folder) };
+    let maps: Vec<TemplateObject> = std::iter::once(main).chain(parts).collect();
+    let sources: Vec<Value> = maps.iter().map(|map| json!({ "configMap": { "name": map.name } })).collect();
+    let volume = match &sources[..] {
+        [only] => only.clone(),
+        _ => json!({ "projected": { "sources": sources } }),
+    };
+    instance.storage.mount("program", "/etc/cpgen/program", false, volume);
+    if is_owner {
+        instance.objects.extend(maps);
+    }
 }
 
 /// The file that tells `dev.cpgen.Operate` what to do.

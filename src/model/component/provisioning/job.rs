@@ -91,6 +91,7 @@ impl<'a> Job<'a> {
         index::mount(context, &mut instance, parts.iter().enumerate().map(source));
         // Last, because it compares the user's volumes with all others.
         instance.add_files(context, &plan, config, Files::default(), findings);
+        instance.fail_without_secrets();
         instance.add_objects(&plan, JOB);
         run_on_change(&mut instance);
         instance.objects.push(cron_job(&context.values.provisioning, &instance));
