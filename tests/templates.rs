@@ -372,6 +372,12 @@ fn planned() -> BTreeSet<String> {
 fn every_file_is_used_and_every_file_that_is_used_exists() {
     let mut used = rendered();
     used.extend(planned());
+    // Loaders take the place of shared scripts after the templates are rendered.
+    let objects = crate::support::platform::Objects::of_profile("default");
+    let is_mounted = |path: &&str| {
+        objects.0.iter().filter_map(|map| map["data"].as_object()).flatten().any(|(_, content)| *content == text(path))
+    };
+    used.extend(Templates::built_in().into_iter().filter(is_mounted).map(str::to_owned));
     for platform in platforms() {
         for object in platform.instances.iter().flat_map(|instance| &instance.objects) {
             for (entry, path) in &object.files {
@@ -383,4 +389,16 @@ fn every_file_is_used_and_every_file_that_is_used_exists() {
     }
     let dead: Vec<&str> = Templates::built_in().into_iter().filter(|path| !used.contains(*path)).collect();
     assert_eq!(dead, Vec::<&str>::new(), "no platform uses them");
+}
+
+/// Static files pass through the templates only if the user has some.
+#[test]
+fn a_copy_of_a_built_in_template_changes_nothing() {
+    let copy = include_str!("../templates/part/configmap.yaml");
+    let folder = crate::support::binary::Folder::with(&[
+        ("values.yaml", crate::support::chart::EVERYTHING),
+        ("own/part/configmap.yaml", copy),
+    ]);
+    let [built_in, own] = [&["render"][..], &["render", "--templates", "own"]].map(|args| folder.run(args).stdout);
+    assert!(built_in.contains("binaryData") && built_in == own);
 }

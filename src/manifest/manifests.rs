@@ -5,7 +5,7 @@ use rayon::prelude::*;
 use serde_json::{Value, json};
 
 use super::Object;
-use crate::render::Rendered;
+use crate::render::{Rendered, StaticFile, WithFiles};
 
 /// All objects of a platform.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -21,12 +21,22 @@ impl Manifests {
     /// All texts that are not YAML, and all documents that are not objects: not a map, or without `apiVersion`, `kind`
     /// or `metadata.name`. Places refer to the rendered text, under the name of its template.
     pub fn parse(rendered: Vec<Rendered>) -> Result<Manifests, Findings> {
+        Manifests::parse_with_files(rendered.into_iter().map(|text| (text, Vec::new())).collect())
+    }
+
+    /// Like [`Manifests::parse`], and adds its static files to each ConfigMap.
+    pub(crate) fn parse_with_files(rendered: Vec<WithFiles>) -> Result<Manifests, Findings> {
         let mut manifests = Manifests::default();
         let mut findings = Findings::default();
-        let read = |Rendered { template, text }| {
+        let read = |(Rendered { template, text }, files): WithFiles| {
             let source = Source::new(template, text);
             let mut documents = yaml::read(&source);
             documents.iter_mut().flatten().for_each(|document| drop_nulls(&mut document.value));
+            if let Some(config_map) = documents.iter_mut().flatten().next() {
+                for StaticFile { field, key, content } in files {
+                    config_map.value[field][key] = content.into();
+                }
+            }
             (documents, source)
         };
         let read: Vec<_> = rendered.into_par_iter().map(read).collect();

@@ -37,7 +37,8 @@ impl Uses {
             uses.words.extend((!word.is_empty()).then_some(start..start + word.len()));
             start += word.len() + 1;
         }
-        for line in code.lines() {
+        let may_run_code = |text: &&str| text.contains('.') || text.contains("source") || text.contains("eval");
+        for line in code.lines().filter(may_run_code) {
             let is_gap = |byte: &u8| matches!(byte, b' ' | b'\t' | b';' | b'(' | b')' | b'&' | b'|');
             let mut words = line.as_bytes().split(is_gap).filter(|word| !word.is_empty());
             while let Some(word) = words.next() {
@@ -56,12 +57,12 @@ impl Uses {
 fn known_pieces(text: &str) -> Arc<[Piece]> {
     const MOST_SCRIPTS: usize = 64;
     static CACHE: Mutex<BTreeMap<String, Arc<[Piece]>>> = Mutex::new(BTreeMap::new());
-    let lock = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(known) = lock().get(text) {
+    // A thread waits here for a script that another one is splitting, instead of splitting it too.
+    let mut cache = CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(known) = cache.get(text) {
         return known.clone();
     }
     let pieces: Arc<[Piece]> = pieces(text).into();
-    let mut cache = lock();
     if cache.len() >= MOST_SCRIPTS {
         cache.clear();
     }
@@ -89,7 +90,9 @@ pub(super) fn executed(scripts: &[(&str, &str)], commands: &[&str]) -> Vec<Strin
             uncalled.clear();
         }
         for word in uses.words.iter().map(|range| &piece.code[range.clone()]) {
-            open.extend(uncalled.remove(word).into_iter().flatten());
+            if let Some(called) = uncalled.remove(word) {
+                open.extend(called);
+            }
             // `await_$what` can call every function whose name begins so.
             while word.ends_with('_')
                 && let Some((&name, _)) = uncalled.range(word..).next().filter(|(name, _)| name.starts_with(word))
@@ -163,7 +166,8 @@ pub(super) fn lines(text: &str) -> Option<Vec<String>> {
     while at <= bytes.len() {
         let rest = if at < bytes.len() { &bytes[at..] } else { b"\n" };
         // These mean the same everywhere. A `c` may begin `case`.
-        let plain = rest.iter().take_while(|byte| is_of_name(char::from(**byte)) && **byte != b'c').count();
+        let is_plain = |byte: &u8| matches!(byte, b'*'..=b':' | b'='..=b'[' | b']'..=b'_' | b'a' | b'b' | b'd'..=b'z');
+        let plain = rest.iter().position(|byte| !is_plain(byte)).unwrap_or(rest.len());
         if plain > 0 {
             line.extend(&rest[..plain]);
             (at, blanks, begins_word) = (at + plain, 0, false);
@@ -201,7 +205,7 @@ pub(super) fn lines(text: &str) -> Option<Vec<String>> {
             // This may be a regular expression.
             (Some(Open::Parenthesis { at, .. }), [b'#', ..]) if begins_word && at >= line_start => return None,
             (_, [b'#', ..]) if begins_word => {
-                at += rest.iter().take_while(|byte| **byte != b'\n').count();
+                at += text[at..].find('\n').unwrap_or(rest.len());
                 continue;
             }
             _ => 1,

@@ -62,7 +62,7 @@ fn canonical(tree: &Tree, typed: &Value) -> Tree {
 pub(super) fn config_map(tree: &Tree, typed: &Value, platform: &Platform, has_secrets: bool) -> Object {
     let mut sections = Map::default();
     for (key, entry) in entries(tree).filter(|(key, _)| !LEFT_OUT.contains(&key.as_str())) {
-        let Some(mut value) = section_overlay(defaults().get(&[key]), &canonical(&entry.value, &typed[key])) else {
+        let Some(mut value) = section_overlay(defaults().get(&[key]), &entry.value, &typed[key]) else {
             continue;
         };
         if key == "patches" && has_secrets {
@@ -144,18 +144,27 @@ fn members_mut<'t>(section: &'t mut Tree, group: &str) -> Vec<&'t mut Tree> {
     }
 }
 
+fn has_members(section: &Tree, group: &str) -> bool {
+    section.get(&[group]).is_some_and(|members| entries(members).next().is_some())
+}
+
 /// Returns the settings that the pools or clusters of a section start from.
 fn inherited(section: &Tree, group: &str) -> Tree {
     let is_inherited =
         |key: &str| if group == "pools" { INHERITED.contains(&key) } else { !NOT_INHERITED.contains(&key) };
-    let has_members = section.get(&[group]).is_some_and(|members| entries(members).next().is_some());
+    let has_members = has_members(section, group);
     let map = entries(section).filter(|(key, _)| has_members && is_inherited(key)).map(cloned).collect();
     // Any value may be layered over a default.
     Tree { node: Node::Map(map), place: Place::of_default() }
 }
 
-/// Like [`overlay`]. Pools and clusters keep only what they do not inherit.
-fn section_overlay(default: Option<&Tree>, section: &Tree) -> Option<Tree> {
+/// Like [`overlay`], in [`canonical`] form. Pools and clusters keep only what they do not inherit.
+fn section_overlay(default: Option<&Tree>, section: &Tree, typed: &Value) -> Option<Tree> {
+    if let Some(default) = default.filter(|_| !has_members(section, "pools") && !has_members(section, "clusters")) {
+        // Nearly all settings are defaults, which need no canonical form.
+        return overlay(Some(&unequal(default, section)), &canonical(&unequal(section, default), typed));
+    }
+    let section = &canonical(section, typed);
     let mut changed = overlay(default, section)?;
     for group in ["pools", "clusters"] {
         let base = inherited(section, group);
@@ -182,12 +191,32 @@ fn overlay(base: Option<&Tree>, tree: &Tree) -> Option<Tree> {
     (!map.is_empty()).then(|| Tree { node: Node::Map(map), place: tree.place.clone() })
 }
 
+/// Returns `tree` without the entries that are the same in `other`.
+fn unequal(tree: &Tree, other: &Tree) -> Tree {
+    let (Node::Map(map), Node::Map(others)) = (&tree.node, &other.node) else { return tree.clone() };
+    let rest = map.iter().filter_map(|(key, entry)| match others.get(key) {
+        Some(other) if is_same(&entry.value, &other.value) => None,
+        Some(other) => {
+            Some((key.clone(), Entry { key: entry.key.clone(), value: unequal(&entry.value, &other.value) }))
+        }
+        None => Some(cloned((key, entry))),
+    });
+    Tree { node: Node::Map(rest.collect()), place: tree.place.clone() }
+}
+
 /// Compares without places and quotes.
 fn is_same(left: &Tree, right: &Tree) -> bool {
     match (&left.node, &right.node) {
         (Node::Scalar { text: left, .. }, Node::Scalar { text: right, .. }) => left == right,
         (Node::Null, Node::Null) => true,
         (Node::List(_), Node::List(_)) => left.to_json() == right.to_json(),
+        (Node::Map(left), Node::Map(right)) => {
+            left.len() == right.len()
+                && left
+                    .iter()
+                    .zip(right)
+                    .all(|(left, right)| left.0 == right.0 && is_same(&left.1.value, &right.1.value))
+        }
         _ => false,
     }
 }

@@ -111,8 +111,8 @@ fn objects(
     values: Option<(&Tree, &Value, StagedSettings)>,
     templates: &Templates,
 ) -> Result<Manifests, Findings> {
-    let rendered = render::render(platform, templates)?;
-    let mut manifests = Manifests::parse(rendered)?;
+    let rendered = render::render_beside_files(platform, templates)?;
+    let mut manifests = Manifests::parse_with_files(rendered)?;
     if let Some((tree, typed, staged)) = values {
         let has_secrets = manifests.objects().iter().any(|object| object.kind() == "Secret");
         let mut config_map = carried::config_map(tree, typed, platform, has_secrets);

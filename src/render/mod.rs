@@ -2,31 +2,41 @@
 
 mod engine;
 mod escape;
+mod files;
 mod filter;
 mod rendered;
 mod templates;
 
 use std::borrow::Cow;
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
 use kube_verdict::source::{Finding, Findings, Place, Source};
 use rayon::prelude::*;
 use serde_json::Map;
-use sha2::{Digest, Sha256};
 use tera::{Context, Tera, Value};
 
 use crate::model::Platform;
-use crate::model::resolved::jars::Jar;
 use crate::model::resolved::{TemplateObject, scripts};
-use crate::renamed;
 pub use engine::parse;
+pub(crate) use files::StaticFile;
 pub use rendered::Rendered;
 pub use templates::{TemplateError, Templates};
 
 /// Returns the text of every object of `platform`, in the order of the model. Objects from the user's own templates
 /// follow those of their component, or come last. Findings name the template that cannot be rendered.
 pub fn render(platform: &Platform, templates: &Templates) -> Result<Vec<Rendered>, Findings> {
+    Ok(render_all(platform, templates, true)?.into_iter().map(|(rendered, _)| rendered).collect())
+}
+
+/// The text of an object, and the entries that it lacks.
+pub(crate) type WithFiles = (Rendered, Vec<StaticFile>);
+
+/// Like [`render`]. Static files are most of the output, and built-in templates would only quote them for the parser to unquote.
+/// So they stay beside the text, unless the user has templates.
+pub(crate) fn render_beside_files(platform: &Platform, templates: &Templates) -> Result<Vec<WithFiles>, Findings> {
+    render_all(platform, templates, !templates.is_built_in())
+}
+
+fn render_all(platform: &Platform, templates: &Templates, inlines_files: bool) -> Result<Vec<WithFiles>, Findings> {
     let (shared, jobs) = rayon::join(|| Value::from_serializable(platform), || jobs(platform, templates));
     let own;
     let engine = if templates.is_built_in() {
@@ -38,7 +48,7 @@ pub fn render(platform: &Platform, templates: &Templates) -> Result<Vec<Rendered
     let engine = engine.map_err(|error| refused(error, templates))?;
     let mut findings = Findings::default();
     let mut rendered = Vec::with_capacity(jobs.len());
-    let texts: Vec<_> = jobs.par_iter().map(|job| job.render(engine, &shared, templates)).collect();
+    let texts: Vec<_> = jobs.par_iter().map(|job| job.render(engine, &shared, templates, inlines_files)).collect();
     for text in texts {
         match text {
             Ok(text) => rendered.push(text),
@@ -92,59 +102,31 @@ fn jobs<'a>(platform: &'a Platform, templates: &Templates) -> Vec<Job<'a>> {
 }
 
 impl Job<'_> {
-    fn render(&self, engine: &Tera, platform: &Value, templates: &Templates) -> Result<Rendered, tera::Error> {
+    fn render(
+        &self,
+        engine: &Tera,
+        platform: &Value,
+        templates: &Templates,
+        inlines_files: bool,
+    ) -> Result<WithFiles, tera::Error> {
         let mut context = Context::new();
         context.insert_value("platform", platform.clone());
         if let Some(instance) = &self.instance {
             context.insert_value("workload", instance.clone());
         }
-        if let Some(object) = &self.object {
-            context.insert("object", &*without_substitution(with_files(object, templates)?));
+        let mut files = Vec::new();
+        if let Some(mut object) = self.object.as_deref().map(Cow::Borrowed) {
+            files = files::read(&mut object, templates)?;
+            if inlines_files {
+                for StaticFile { field, key, content } in std::mem::take(&mut files) {
+                    object.to_mut().fields.entry(field).or_insert(serde_json::Value::Null)[key] = content.into();
+                }
+            }
+            context.insert("object", &*object);
         }
         let text = engine.render(&self.template, &context)?;
-        Ok(Rendered { template: self.file.clone(), text })
+        Ok((Rendered { template: self.file.clone(), text }, files))
     }
-}
-
-/// Returns `object` with the contents of its static files as further entries of `data`. A jar goes into `binaryData`,
-/// and annotations name its digest and its source.
-fn with_files<'a>(object: &'a TemplateObject, templates: &Templates) -> Result<Cow<'a, TemplateObject>, tera::Error> {
-    if object.files.is_empty() {
-        return Ok(Cow::Borrowed(object));
-    }
-    let mut whole = object.clone();
-    let mut files: Vec<(&str, &str)> = object.files.iter().map(|(name, path)| (name.as_str(), path.as_str())).collect();
-    for (path, beside) in renamed::FILES {
-        if templates.text(path).is_some() && files.iter().any(|(_, other)| other == beside) {
-            files.push((path.rsplit('/').next().unwrap_or(path), path));
-        }
-    }
-    for (name, path) in files {
-        let missing = || tera::Error::message(format!("there is no file `{path}` for `{name}` of {}", object.name));
-        let (field, content) = match templates.text(path) {
-            Some(text) => ("data", text.to_owned()),
-            None => {
-                let jar = path.strip_suffix("/cpgen.jar").and_then(Jar::in_folder);
-                let (jar, bytes) = jar.zip(Templates::binary(path)).ok_or_else(missing)?;
-                whole.annotations.insert("cpgen.dev/jar-sha256".into(), format!("{:x}", Sha256::digest(bytes)));
-                whole.annotations.insert("cpgen.dev/jar-source".into(), jar.source());
-                ("binaryData", STANDARD.encode(bytes))
-            }
-        };
-        whole.fields.entry(field).or_insert(serde_json::Value::Null)[name] = content.into();
-    }
-    Ok(Cow::Owned(whole))
-}
-
-/// Keeps Flux's `postBuild` away from a ConfigMap with `${...}` or `$$`, which belong to bash, Kafka or Grafana.
-fn without_substitution(mut object: Cow<TemplateObject>) -> Cow<TemplateObject> {
-    let data = object.fields.get("data").and_then(|data| data.as_object());
-    let mut texts = data.into_iter().flatten().filter_map(|(_, text)| text.as_str());
-    if texts.any(|text| text.contains("${") || text.contains("$$")) {
-        let annotations = &mut object.to_mut().annotations;
-        annotations.entry("kustomize.toolkit.fluxcd.io/substitute".into()).or_insert_with(|| "disabled".into());
-    }
-    object
 }
 
 /// Turns an error of Tera into findings. Its message is a whole report: `error: SENTENCE`, the place after `-->`, and
