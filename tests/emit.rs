@@ -95,7 +95,7 @@ fn one_file_per_object_and_only_what_changed_is_written() {
     let dir = empty("one_file").join("new/deep");
     let first = directory(&platform(&["a/x.yaml", "b/y.yaml"]), &dir, false).unwrap();
     assert_eq!(first, Written { written: strings(&["a/x.yaml", "b/y.yaml"]), ..Written::default() });
-    assert_eq!(files(&dir), [".cpgen-manifest", "a", "a/x.yaml", "b", "b/y.yaml"]);
+    assert_eq!(files(&dir), [".cpgen-manifest", ".gitattributes", "a", "a/x.yaml", "b", "b/y.yaml"]);
     let expected =
         "# Source: cpgen/a/x.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c0\ndata:\n  a: \"yes\"\n";
     assert_eq!(fs::read_to_string(dir.join("a/x.yaml")).unwrap(), expected);
@@ -119,7 +119,7 @@ fn pruning_removes_only_what_was_written_before() {
     assert!(dir.join("a/x.yaml").exists(), "without prune nothing goes");
     let pruned = directory(&platform(&["b/z.yaml"]), &dir, true).unwrap();
     assert_eq!(pruned.removed, ["a/x.yaml", "b/y.yaml"], "a run without prune between does not lose the list");
-    assert_eq!(files(&dir), [".cpgen-manifest", "b", "b/mine.yaml", "b/z.yaml"]);
+    assert_eq!(files(&dir), [".cpgen-manifest", ".gitattributes", "b", "b/mine.yaml", "b/z.yaml"]);
     assert_eq!(fs::read_to_string(dir.join(".cpgen-manifest")).unwrap(), "b/z.yaml\n");
 }
 
@@ -146,7 +146,7 @@ fn a_listed_file_without_the_mark_is_neither_replaced_nor_removed() {
     fs::write(dir.join(".cpgen-manifest"), "README.md\na/x.yaml\nb/y.yaml\n").unwrap();
     assert!(refused(directory(&platform(&["a/x.yaml", "b/y.yaml"]), &dir, true)));
     assert_eq!(directory(&platform(&["a/x.yaml"]), &dir, true).unwrap().removed, Vec::<String>::new());
-    assert_eq!(files(&dir), [".cpgen-manifest", "README.md", "a", "a/x.yaml", "b", "b/y.yaml"]);
+    assert_eq!(files(&dir), [".cpgen-manifest", ".gitattributes", "README.md", "a", "a/x.yaml", "b", "b/y.yaml"]);
     assert_eq!(fs::read_to_string(dir.join("b/y.yaml")).unwrap(), "mine");
 }
 
@@ -161,13 +161,13 @@ fn temporary_files_of_a_killed_run_go() {
     directory(&both, &dir, false).unwrap();
     assert_eq!(
         files(&dir),
-        [".cpgen-manifest", "a", "a/x.yaml", "b", "b/y.yaml"],
+        [".cpgen-manifest", ".gitattributes", "a", "a/x.yaml", "b", "b/y.yaml"],
         "nothing changed, and they are gone"
     );
     leave();
     fs::remove_file(dir.join("b/y.yaml")).unwrap();
     directory(&platform(&["a/x.yaml"]), &dir, true).unwrap();
-    assert_eq!(files(&dir), [".cpgen-manifest", "a", "a/x.yaml"], "nor does their folder stay");
+    assert_eq!(files(&dir), [".cpgen-manifest", ".gitattributes", "a", "a/x.yaml"], "nor does their folder stay");
 }
 
 /// Until it runs its program, a new process has everything open that the process has which starts it.

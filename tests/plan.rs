@@ -182,6 +182,7 @@ fn a_stage_lists_its_files_and_touches_only_its_own_job() {
         serde_yaml::from_str::<serde_json::Value>(&folder.read(&format!("plan/4-brokers/{file}"))).unwrap()
     };
     let mut listed: Vec<String> = serde_json::from_value(yaml("Kustomization")["resources"].clone()).unwrap();
+    assert_eq!(listed.split_off(listed.len() - 2), ["sync-role", "sync-rolebinding"], "its Job awaits the rollout");
     listed.sort();
     assert_eq!(listed, below(&folder, "plan/4-brokers/").into_iter().map(|(file, _)| file).collect::<Vec<_>>());
     assert_eq!(yaml("kraft-migration-brokers/job.yaml")["spec"]["activeDeadlineSeconds"], 14400);

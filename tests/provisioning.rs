@@ -208,7 +208,8 @@ fn a_report_runs_once_and_nobody_waits_for_it() {
 #[test]
 fn the_command_that_prunes_knows_every_kind() {
     let page = include_str!("../docs/apply.md");
-    let folders = std::fs::read_dir(project("templates")).expect("a folder").flatten().filter(|entry| entry.path().is_dir());
+    let folders =
+        std::fs::read_dir(project("templates")).expect("a folder").flatten().filter(|entry| entry.path().is_dir());
     let files = folders.flat_map(|folder| std::fs::read_dir(folder.path()).expect("a folder").flatten());
     let head = regex::Regex::new(r"(?m)^apiVersion: (\S+)\nkind: (\S+)").expect("a pattern");
     let kind = |text: String| head.captures(&text).map(|found| format!("{}/{}", &found[1], &found[2]));

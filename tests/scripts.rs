@@ -502,8 +502,8 @@ fn a_job_names_its_missing_login_secret() {
     pod.program("kafka-run-class", "");
     let Output { status, stderr, .. } = pod.bash(&["provisioning/start.sh"], &env).output().unwrap();
     assert_eq!(status.code(), Some(1));
-    assert_eq!(String::from_utf8(stderr).unwrap(), "FAILED: Secret kafka-users is missing, or has no key clients\n");
-    pod.0.write("etc/secrets/kafka-users/clients/sasl.jaas.config", "login");
+    assert_eq!(String::from_utf8(stderr).unwrap(), "FAILED: Secret kafka-users is missing, or has no key brokers\n");
+    pod.0.write("etc/secrets/kafka-users/brokers/sasl.jaas.config", "login");
     assert!(pod.bash(&["provisioning/start.sh"], &env).status().unwrap().success());
 }
 

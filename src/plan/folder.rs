@@ -71,7 +71,8 @@ pub fn write(root: &Path, written: &Written, waits: fn(&Path)) -> Result<emit::W
     let mut generated: Vec<String> = folders.keys().map(|name| format!("/{name}/**")).collect();
     generated.extend([PLAN, VALUES, STAGE_VALUES].map(|file| format!("/{file}")));
     generated.push(format!("!/*/{PAGE}"));
-    let result = fleet.write_marking(true, &Vec::from_iter(generated.iter().map(String::as_str))).map_err(failed)?;
+    let result =
+        fleet.write_marking(true, Some(&Vec::from_iter(generated.iter().map(String::as_str)))).map_err(failed)?;
     // The start of a restore or a takeover has no objects, and so no values.
     let rendered = written.folders.iter().filter(|(_, folder)| !folder.checked.objects().is_empty());
     let mut values: BTreeMap<String, Saved> =

@@ -1,6 +1,6 @@
-# Loads the shared file. Only pods of cpgen 0.2.0 and earlier lack it: the rest serves their probes, hooks and restarts.
+# Loads the shared file. Only pods of earlier releases lack it: the rest serves their probes, hooks and restarts.
 shared_scripts=/etc/cpgen/shared-scripts
-if [ -d $shared_scripts ]; then . $shared_scripts/functions.sh; return; fi
+if [ -d "${shared_scripts}" ]; then . $shared_scripts/functions.sh; return; fi
 is_open() { timeout 2 bash -c 'exec 3<>"/dev/tcp/$1/$2"' - "${1//[][]/}" "$2" 2>/dev/null; }
 is_serving() { [[ $(timeout 3 bash -c 'exec 3<>"/dev/tcp/$1/$2" && echo srvr >&3 && cat <&3' - "${1//[][]/}" "$2" 2>/dev/null) == *"Mode: "* ]]; }
 [[ $0 == */start.sh ]] || return 0

@@ -145,20 +145,21 @@ const ANNOTATIONS: &[Entry] = &[
 #[test]
 fn the_page_has_all_labels_and_annotations() {
     let mut used = BTreeSet::new();
-    let in_source = Regex::new(r"\b((?:cpgen\.dev|argocd\.argoproj\.io)/[a-z-]+)").unwrap();
+    let in_source = Regex::new(r"\b((?:cpgen\.dev|argocd\.argoproj\.io)/[a-z0-9-]+)").unwrap();
     for folder in [
         "src/model",
         "src/manifest",
         "src/apply",
         "src/observe",
         "src/plan",
+        "src/render",
         "src/secrets",
         "templates",
         "crates/kafka-verdict/src/dialect",
     ] {
         collect(&project(folder), &in_source, &mut used);
     }
-    collect(&project("charts-out"), &Regex::new(r"(?m)^ +([a-z.-]+\.(?:io|dev)/[a-z-]+): ").unwrap(), &mut used);
+    collect(&project("charts-out"), &Regex::new(r"(?m)^ +([a-z.-]+\.(?:io|dev)/[a-z0-9-]+): ").unwrap(), &mut used);
     let described: BTreeSet<String> = LABELS.iter().chain(ANNOTATIONS).map(|[name, ..]| (*name).to_owned()).collect();
     assert_eq!(used, described, "describe them in tests/reference/labels.rs");
     let mut page = String::from(

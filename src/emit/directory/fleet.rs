@@ -121,15 +121,19 @@ impl<'a> Fleet<'a> {
     /// # Errors
     /// The errors of [`directory`](super::directory).
     pub fn write(self, prune: bool) -> Result<Written, DirectoryError> {
-        self.write_marking(prune, attributes::SCRIPTS_AND_JARS)
+        self.write_marking(prune, None)
     }
 
-    /// Like [`Fleet::write`], with the patterns of the files that `.gitattributes` marks as `generated`.
-    pub(crate) fn write_marking(self, prune: bool, generated: &[&str]) -> Result<Written, DirectoryError> {
+    /// Like [`Fleet::write`]. With patterns of `generated` files, one `.gitattributes` has those, and platforms get none.
+    pub(crate) fn write_marking(self, prune: bool, generated: Option<&[&str]>) -> Result<Written, DirectoryError> {
         let write = |(platform, files): (&String, &Spooled)| {
             let _lock = Lock::take(&self.dir.join(platform), self.waits)?;
             let texts = self.spool.texts(files).map_err(DirectoryError::io("read", Path::new(TEMPORARY)))?;
-            Plan::new(&self.dir, platform, &files.paths)?.write(texts.into_iter(), prune)
+            let written = Plan::new(&self.dir, platform, &files.paths)?.write(texts.into_iter(), prune)?;
+            if generated.is_none() {
+                attributes::write(&self.dir.join(platform), attributes::SCRIPTS_AND_JARS)?;
+            }
+            Ok(written)
         };
         let written: Vec<Result<Written, DirectoryError>> = self.platforms.par_iter().map(write).collect();
         let mut all = Written::default();
@@ -140,7 +144,7 @@ impl<'a> Fleet<'a> {
             all.removed.extend(one.removed);
         }
         all.removed.extend(self.finish(prune)?);
-        attributes::write(&self.dir, generated)?;
+        generated.map_or(Ok(()), |patterns| attributes::write(&self.dir, patterns))?;
         Ok(all)
     }
 
@@ -155,6 +159,7 @@ impl<'a> Fleet<'a> {
             let plan = Plan::new(&self.dir, platform, &[])?;
             plan.stale.iter().try_for_each(OutputFile::remove_temporary)?;
             removed.extend(plan.remove_stale()?);
+            attributes::remove(&self.dir.join(platform))?;
             // Remove the list last: if this run is interrupted, the next one knows what is left.
             OutputFile::at(&self.dir, &format!("{platform}/{}", listing::FILES))?.remove()?;
         }
