@@ -38,7 +38,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: c9fe89241bc4d9d1330087633eeace74
+        cpgen.dev/config-checksum: "6e8b2af93304cd35ca99d87a3968311a"
     spec:
       serviceAccountName: cp-connect
       automountServiceAccountToken: false
@@ -155,6 +155,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -167,3 +170,6 @@ spec:
       - name: exporter
         configMap:
           name: cp-connect-exporter
+      - name: shared-scripts
+        configMap:
+          name: cp-shared-scripts

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "50a7a4adfb960b1cfe68dd263936238b"
+        cpgen.dev/config-checksum: a025aeecb8197c30852083a88aa4e576
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false
@@ -176,6 +176,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -188,6 +191,9 @@ spec:
       - name: exporter
         configMap:
           name: cp-kafka-exporter
+      - name: shared-scripts
+        configMap:
+          name: cp-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: e7546f4cb073ec0cd1b21aa27c973fe2
+        cpgen.dev/config-checksum: "920b88ae8bc267552fe23046bb70abfc"
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false
@@ -164,6 +164,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -176,6 +179,9 @@ spec:
       - name: exporter
         configMap:
           name: cp-kraft-exporter
+      - name: shared-scripts
+        configMap:
+          name: cp-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

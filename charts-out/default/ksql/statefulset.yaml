@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9280d5e48180d9b4868035c8cf57e30c"
+        cpgen.dev/config-checksum: fcd13ba697119ffb3980d18c65e955ec
     spec:
       serviceAccountName: cp-ksql
       automountServiceAccountToken: false
@@ -156,6 +156,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -168,6 +171,9 @@ spec:
       - name: exporter
         configMap:
           name: cp-ksql-exporter
+      - name: shared-scripts
+        configMap:
+          name: cp-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "907edfb02516bfee6e6d043c5734716d"
+        cpgen.dev/config-checksum: "7c06226b749f5661fb451e313461936b"
     spec:
       serviceAccountName: cp-rest-proxy
       automountServiceAccountToken: false
@@ -149,6 +149,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -161,3 +164,6 @@ spec:
       - name: exporter
         configMap:
           name: cp-rest-proxy-exporter
+      - name: shared-scripts
+        configMap:
+          name: cp-shared-scripts

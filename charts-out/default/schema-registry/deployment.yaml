@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "1bb1bf72470b502170e6b82ca6155def"
+        cpgen.dev/config-checksum: "96b08e4a0f3ac40e73731315bff6816f"
     spec:
       serviceAccountName: cp-schema-registry
       automountServiceAccountToken: false
@@ -149,6 +149,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -161,3 +164,6 @@ spec:
       - name: exporter
         configMap:
           name: cp-schema-registry-exporter
+      - name: shared-scripts
+        configMap:
+          name: cp-shared-scripts

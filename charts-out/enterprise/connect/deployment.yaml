@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "34d655763ba1538e0c38a37e06c38898"
+        cpgen.dev/config-checksum: c4b35b7316c69fd2e5842839737bc967
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -159,6 +159,9 @@ spec:
         - name: secrets
           mountPath: /etc/cpgen/secrets
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -179,3 +182,6 @@ spec:
               items:
               - key: license.txt
                 path: confluent-license/license.txt/confluent.license
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts

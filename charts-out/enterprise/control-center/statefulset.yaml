@@ -38,7 +38,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: control-center
-        cpgen.dev/config-checksum: e744eb679b03085d7e05ce4fa8fb46ec
+        cpgen.dev/config-checksum: "02a78e4793c55a5afe0a4d4a838cb378"
     spec:
       serviceAccountName: orders-control-center
       automountServiceAccountToken: false
@@ -175,6 +175,9 @@ spec:
           readOnly: true
         - name: shared
           mountPath: /mnt/config
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       - name: prometheus
         image: confluentinc/cp-enterprise-prometheus:2.6.0
         imagePullPolicy: IfNotPresent
@@ -293,6 +296,9 @@ spec:
         emptyDir: {}
       - name: tmp-alertmanager
         emptyDir: {}
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "562b6873e2faffc199fe828b98ca5fc7"
+        cpgen.dev/config-checksum: b1064e60e065ee0207ef046fde7f4ca8
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -180,6 +180,9 @@ spec:
         - name: secrets
           mountPath: /etc/cpgen/secrets
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -200,6 +203,9 @@ spec:
               items:
               - key: license.txt
                 path: confluent-license/license.txt/confluent.license
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

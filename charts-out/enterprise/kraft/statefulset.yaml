@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "6cfb92bbde653a03c35c114a215b6e79"
+        cpgen.dev/config-checksum: "9fd5a333bf36c3bab600343277936169"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -168,6 +168,9 @@ spec:
         - name: secrets
           mountPath: /etc/cpgen/secrets
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -188,6 +191,9 @@ spec:
               items:
               - key: license.txt
                 path: confluent-license/license.txt/confluent.license
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

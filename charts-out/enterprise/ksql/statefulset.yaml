@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: d9c024a05655954935174550085de47f
+        cpgen.dev/config-checksum: "59fbe9e7355561bc53ea9bcae3dbd96a"
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false
@@ -160,6 +160,9 @@ spec:
         - name: secrets
           mountPath: /etc/cpgen/secrets
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -180,6 +183,9 @@ spec:
               items:
               - key: license.txt
                 path: confluent-license/license.txt/confluent.license
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -46,3 +46,24 @@ data:
       storage:
         prometheus:
           size: 200Gi
+  staged-settings.v1: |
+    connect.config=dbaee051
+    control-center.config=3845de25
+    control-center.storage=711d8612
+    kafka.clientListener=a1aaebe5
+    kafka.config=354a0864
+    kafka.listeners.internal=a78b540e
+    kafka.listeners.replication=3aa56d12
+    kafka.storage=e5a2d660
+    kraft.clusterId=12ae32cb
+    kraft.config=e85e6332
+    kraft.listener=1cae7c49
+    kraft.metadataVersion=0fc9e981
+    kraft.storage=30bfb308
+    ksql.config=432a79c8
+    ksql.storage=0882a71a
+    metadata=5221c974
+    nodes=81d1188f
+    schema-registry.config=813ab090
+    security.issuer=a6336ae0
+    version=7266ac2c

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ea1f0c15a2be32b28cf818d85b760bac
+        cpgen.dev/config-checksum: "4135fdcedee8e78cac9b6701cd11aacb"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false
@@ -153,6 +153,9 @@ spec:
         - name: secrets
           mountPath: /etc/cpgen/secrets
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -173,3 +176,6 @@ spec:
               items:
               - key: license.txt
                 path: confluent-license/license.txt/confluent.license
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts

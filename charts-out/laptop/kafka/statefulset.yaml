@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "60101297d8868aa909d6ac6df8986a87"
+        cpgen.dev/config-checksum: "95f2767cb58443f327ed06ce99982752"
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false
@@ -158,6 +158,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -170,6 +173,9 @@ spec:
       - name: exporter
         configMap:
           name: cp-kafka-exporter
+      - name: shared-scripts
+        configMap:
+          name: cp-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "669ede82181de25aceea8804dee54cdf"
+        cpgen.dev/config-checksum: c4d2d0bdb8b348b9f771987305433e84
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false
@@ -146,6 +146,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -158,6 +161,9 @@ spec:
       - name: exporter
         configMap:
           name: cp-kraft-exporter
+      - name: shared-scripts
+        configMap:
+          name: cp-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -105,3 +105,18 @@ data:
       placement:
         hosts: none
         zones: none
+  staged-settings.v1: |
+    kafka.clientListener=a1aaebe5
+    kafka.config=3f0aa78a
+    kafka.listeners.internal=a78b540e
+    kafka.listeners.replication=3aa56d12
+    kafka.storage=1eb4d823
+    kraft.clusterId=12ae32cb
+    kraft.config=fc7a29ca
+    kraft.listener=1cae7c49
+    kraft.metadataVersion=0fc9e981
+    kraft.storage=18e386a6
+    metadata=5221c974
+    nodes=77563518
+    security.issuer=a6336ae0
+    version=7266ac2c

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "777980b1818267697b152a39bc2f7257"
+        cpgen.dev/config-checksum: "09e26fb9b03e603bd67e173aa7b74091"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -177,6 +177,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -189,6 +192,9 @@ spec:
       - name: exporter
         configMap:
           name: orders-kafka-exporter
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

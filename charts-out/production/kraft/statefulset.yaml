@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "6b3a283f2ff746b8975d059dd72aba47"
+        cpgen.dev/config-checksum: efd835dcfc8be662343d7602e083f804
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -165,6 +165,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -177,6 +180,9 @@ spec:
       - name: exporter
         configMap:
           name: orders-kraft-exporter
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -34,3 +34,20 @@ data:
       enabled: false
     ksql:
       enabled: false
+  staged-settings.v1: |
+    connect.config=dbaee051
+    kafka.clientListener=a1aaebe5
+    kafka.config=f0ebac7c
+    kafka.listeners.internal=a78b540e
+    kafka.listeners.replication=3aa56d12
+    kafka.storage=e5a2d660
+    kraft.clusterId=12ae32cb
+    kraft.config=8537da7b
+    kraft.listener=1cae7c49
+    kraft.metadataVersion=0fc9e981
+    kraft.storage=30bfb308
+    metadata=5221c974
+    nodes=81d1188f
+    schema-registry.config=813ab090
+    security.issuer=a6336ae0
+    version=7266ac2c

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ea1f0c15a2be32b28cf818d85b760bac
+        cpgen.dev/config-checksum: "4135fdcedee8e78cac9b6701cd11aacb"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false
@@ -150,6 +150,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -162,3 +165,6 @@ spec:
       - name: exporter
         configMap:
           name: orders-schema-registry-exporter
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b4acc914680a40ffe43d4c2b8b1c9938
+        cpgen.dev/config-checksum: "8f222073feba881ed68bbc79fc76d0e5"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -168,6 +168,9 @@ spec:
         - name: tls-agent
           mountPath: /etc/cpgen/tls-agent
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: users
         secret:
@@ -267,3 +270,6 @@ spec:
       - name: tls-agent
         configMap:
           name: orders-connect-tls-agent
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts

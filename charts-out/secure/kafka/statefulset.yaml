@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "377296891f9087a5cec64c8dbfb02707"
+        cpgen.dev/config-checksum: b5e6db8e7c2909de78f11c6b2a3f326f
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -183,6 +183,9 @@ spec:
         - name: tls-agent
           mountPath: /etc/cpgen/tls-agent
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -246,6 +249,9 @@ spec:
       - name: tls-agent
         configMap:
           name: orders-kafka-tls-agent
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3641b16ec0ca28c3800b4bdf33d2665e"
+        cpgen.dev/config-checksum: ffad9e4724e9b8f2ee8af43454a74ef8
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -171,6 +171,9 @@ spec:
         - name: tls-agent
           mountPath: /etc/cpgen/tls-agent
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -204,6 +207,9 @@ spec:
       - name: tls-agent
         configMap:
           name: orders-kraft-tls-agent
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "4dbbe7da5ae17cafb7ed407f4132f4e7"
+        cpgen.dev/config-checksum: eb94350287c540fc2309c7ceb13a0db1
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -137,6 +137,9 @@ spec:
         - name: tls-agent
           mountPath: /etc/cpgen/tls-agent
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: program
         projected:
@@ -202,3 +205,6 @@ spec:
       - name: tls-agent
         configMap:
           name: orders-provisioning-tls-agent
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts

@@ -87,6 +87,8 @@ spec:
               value: "-XX:+ExitOnOutOfMemoryError"
             - name: CPGEN_REVISION
               value: "8f6e350c57fcd026"
+            - name: CPGEN_SECRET_KEYS
+              value: orders-node-tls/ca.crt orders-node-tls/tls.crt orders-node-tls/tls.key
             resources:
               requests:
                 cpu: "100m"
@@ -119,6 +121,9 @@ spec:
               readOnly: true
             - name: tls-agent
               mountPath: /etc/cpgen/tls-agent
+              readOnly: true
+            - name: shared-scripts
+              mountPath: /etc/cpgen/shared-scripts
               readOnly: true
           volumes:
           - name: program
@@ -170,16 +175,22 @@ spec:
                   items:
                   - key: tls.crt
                     path: orders-node-tls/tls.crt/ssl.keystore.certificate.chain
+                  optional: true
               - secret:
                   name: orders-node-tls
                   items:
                   - key: tls.key
                     path: orders-node-tls/tls.key/ssl.keystore.key
+                  optional: true
               - secret:
                   name: orders-node-tls
                   items:
                   - key: ca.crt
                     path: orders-node-tls/ca.crt/ssl.truststore.location
+                  optional: true
           - name: tls-agent
             configMap:
               name: orders-provisioning-tls-agent
+          - name: shared-scripts
+            configMap:
+              name: orders-shared-scripts

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-f4e5ce1d6c
+  name: orders-provisioning-c7035d9190
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: a3636a519b4e7b48742a100f22d35e49
+        cpgen.dev/config-checksum: "0be8c67cca856c8447230abd275864e9"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -79,6 +79,8 @@ spec:
           value: "-XX:+ExitOnOutOfMemoryError"
         - name: CPGEN_REVISION
           value: "8f6e350c57fcd026"
+        - name: CPGEN_SECRET_KEYS
+          value: orders-node-tls/ca.crt orders-node-tls/tls.crt orders-node-tls/tls.key
         resources:
           requests:
             cpu: "100m"
@@ -111,6 +113,9 @@ spec:
           readOnly: true
         - name: tls-agent
           mountPath: /etc/cpgen/tls-agent
+          readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
           readOnly: true
       volumes:
       - name: program
@@ -162,16 +167,22 @@ spec:
               items:
               - key: tls.crt
                 path: orders-node-tls/tls.crt/ssl.keystore.certificate.chain
+              optional: true
           - secret:
               name: orders-node-tls
               items:
               - key: tls.key
                 path: orders-node-tls/tls.key/ssl.keystore.key
+              optional: true
           - secret:
               name: orders-node-tls
               items:
               - key: ca.crt
                 path: orders-node-tls/ca.crt/ssl.truststore.location
+              optional: true
       - name: tls-agent
         configMap:
           name: orders-provisioning-tls-agent
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts

@@ -91,3 +91,22 @@ data:
         secret: orders-control-center-tls
       authentication:
         secret: orders-control-center-users
+  staged-settings.v1: |
+    connect.config=dbaee051
+    connect.tls=456da990
+    kafka.clientListener=a1aaebe5
+    kafka.config=394c2422
+    kafka.listeners.internal=af4b33b2
+    kafka.listeners.replication=21f74dba
+    kafka.storage=e5a2d660
+    kraft.clusterId=12ae32cb
+    kraft.config=5a5fd919
+    kraft.listener=04e7a5b3
+    kraft.metadataVersion=0fc9e981
+    kraft.storage=30bfb308
+    metadata=5221c974
+    nodes=81d1188f
+    schema-registry.config=813ab090
+    schemaRegistry.tls=8975a7f6
+    security.issuer=a6336ae0
+    version=7266ac2c

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: db6dda0e7c64e677b98e0a93312a9088
+        cpgen.dev/config-checksum: "67994cb4788e55133d30df010ddc2676"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false
@@ -160,6 +160,9 @@ spec:
         - name: tls-agent
           mountPath: /etc/cpgen/tls-agent
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: users
         secret:
@@ -209,3 +212,6 @@ spec:
       - name: tls-agent
         configMap:
           name: orders-schema-registry-tls-agent
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts

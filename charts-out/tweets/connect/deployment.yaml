@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: c700a4d5c7b5b6f71e853a8b4f2cfca2
+        cpgen.dev/config-checksum: fcaa862a8af3d37fdd550a61c4cb5445
     spec:
       serviceAccountName: tweets-connect
       automountServiceAccountToken: false
@@ -137,6 +137,9 @@ spec:
         - name: samples
           mountPath: /samples
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       - name: samples
         image: confluentinc/cp-kafka-connect:8.3.0
         command:
@@ -180,3 +183,6 @@ spec:
           name: tweets-connect-exporter
       - name: samples
         emptyDir: {}
+      - name: shared-scripts
+        configMap:
+          name: tweets-shared-scripts

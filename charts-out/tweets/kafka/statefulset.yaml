@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3f408d9568f2e9a897f33ea0398f4403"
+        cpgen.dev/config-checksum: "728df82424a0c7bd0a78f0c2b5e58ba9"
     spec:
       serviceAccountName: tweets-kafka
       automountServiceAccountToken: false
@@ -159,6 +159,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -171,6 +174,9 @@ spec:
       - name: exporter
         configMap:
           name: tweets-kafka-exporter
+      - name: shared-scripts
+        configMap:
+          name: tweets-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "531bbe0651258f8174059fad4f6b35aa"
+        cpgen.dev/config-checksum: "6dbf410f9fb05bcc3f4d7782159bd1cd"
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false
@@ -147,6 +147,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -159,6 +162,9 @@ spec:
       - name: exporter
         configMap:
           name: tweets-kraft-exporter
+      - name: shared-scripts
+        configMap:
+          name: tweets-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

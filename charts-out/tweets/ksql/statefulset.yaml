@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "37e499215f991dfef06b5c1684f1bc11"
+        cpgen.dev/config-checksum: a49d08f2e65e6d54fc92c8d264efbd7c
     spec:
       serviceAccountName: tweets-ksql
       automountServiceAccountToken: false
@@ -126,6 +126,9 @@ spec:
         - name: queries
           mountPath: /etc/cpgen/queries
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -141,6 +144,9 @@ spec:
       - name: queries
         configMap:
           name: tweets-ksql-queries
+      - name: shared-scripts
+        configMap:
+          name: tweets-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -127,3 +127,21 @@ data:
       placement:
         hosts: none
         zones: none
+  staged-settings.v1: |
+    connect.config=68bf7473
+    kafka.clientListener=a1aaebe5
+    kafka.config=d5a7acb1
+    kafka.listeners.internal=a78b540e
+    kafka.listeners.replication=3aa56d12
+    kafka.storage=a28b1cad
+    kraft.clusterId=12ae32cb
+    kraft.config=52420676
+    kraft.listener=1cae7c49
+    kraft.metadataVersion=0fc9e981
+    kraft.storage=9fa08d50
+    ksql.config=4f975da1
+    ksql.storage=26f41b21
+    metadata=b3a8ee7d
+    nodes=0e1a7408
+    security.issuer=a6336ae0
+    version=2a121b08

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "46f6e2f6990110ee6bf2000f089989d8"
+        cpgen.dev/config-checksum: cde723cdca0f118779f963f193a272ab
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -156,6 +156,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -168,3 +171,6 @@ spec:
       - name: exporter
         configMap:
           name: orders-connect-exporter
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts

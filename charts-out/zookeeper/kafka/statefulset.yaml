@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "313d42f1c154eb6b37a45198d1c7a2f0"
+        cpgen.dev/config-checksum: "65eb630c8871418f5f8366e6b5212e65"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -177,6 +177,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -189,6 +192,9 @@ spec:
       - name: exporter
         configMap:
           name: orders-kafka-exporter
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: f68ab9f522cbbd1b8c23cb72cf537f37
+        cpgen.dev/config-checksum: "39d0550b4f7c7bc1d99a743f62dfa3e4"
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false
@@ -157,6 +157,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -169,6 +172,9 @@ spec:
       - name: exporter
         configMap:
           name: orders-ksql-exporter
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -38,3 +38,21 @@ data:
       storage:
         state:
           size: 50Gi
+  staged-settings.v1: |
+    connect.config=dbaee051
+    kafka.clientListener=a1aaebe5
+    kafka.config=27198ecb
+    kafka.listeners.internal=a78b540e
+    kafka.listeners.replication=3aa56d12
+    kafka.storage=e24caba2
+    kraft.clusterId=12ae32cb
+    kraft.listener=1cae7c49
+    kraft.metadataVersion=0fc9e981
+    ksql.config=432a79c8
+    ksql.storage=0882a71a
+    metadata=b64ae6b6
+    nodes=15b4bc26
+    schema-registry.config=813ab090
+    security.issuer=a6336ae0
+    version=8d79e614
+    zookeeper.storage=d4305596

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4e3ce492505aec8acd98be93369fd8c5"
+        cpgen.dev/config-checksum: fabcb956c1c30e4b05cab2cc0009cd4c
     spec:
       serviceAccountName: orders-rest-proxy
       automountServiceAccountToken: false
@@ -150,6 +150,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -162,3 +165,6 @@ spec:
       - name: exporter
         configMap:
           name: orders-rest-proxy-exporter
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts

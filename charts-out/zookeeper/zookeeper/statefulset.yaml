@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: zookeeper
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3c3376ac8bb64e417c106cc1815740b5"
+        cpgen.dev/config-checksum: "3be933c5f4062f6bdcc232bca9155ae0"
     spec:
       serviceAccountName: orders-zookeeper
       automountServiceAccountToken: false
@@ -163,6 +163,9 @@ spec:
         - name: exporter
           mountPath: /etc/cpgen/exporter
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
@@ -175,6 +178,9 @@ spec:
       - name: exporter
         configMap:
           name: orders-zookeeper-exporter
+      - name: shared-scripts
+        configMap:
+          name: orders-shared-scripts
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim
