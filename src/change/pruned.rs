@@ -6,6 +6,8 @@ use kube_verdict::diff::{Id, Object, Outcome, Risk, Stake};
 use kube_verdict::pod::{containers, items, pod_template, pod_volumes};
 use serde_json::Value;
 
+use crate::model::resolved::SECRETS_VOLUME;
+
 pub fn risks(outcomes: &[Outcome]) -> Vec<Risk> {
     let removed = outcomes.iter().filter(|outcome| outcome.new.is_none()).filter_map(|outcome| outcome.old.as_ref());
     let removed: Vec<&Object> = removed.filter(|object| super::is_rendered(object)).collect();
@@ -47,6 +49,8 @@ fn needs(object: &Value) -> Vec<(&str, &str)> {
     for volume in pod_volumes(object) {
         for source in items(&volume["projected"], "sources").chain([volume]) {
             sources.extend([("ConfigMap", &source["configMap"]), ("Secret", &source["secret"])]);
+            // The pod of a Job starts without these only to name them.
+            names.extend((volume["name"] == SECRETS_VOLUME).then_some(("Secret", &source["secret"]["name"])));
         }
     }
     for container in containers(object) {

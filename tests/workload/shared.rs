@@ -83,8 +83,11 @@ fn java() -> Vec<Case> {
             "configFromSecrets",
             json!({ "configFromSecrets": { "own.password": { "secret": "s", "key": "k" } } }),
             |i| {
-                let source =
+                let mut source =
                     json!({ "secret": { "name": "s", "items": [{ "key": "k", "path": "s/k/own.password" }] } });
+                if i.component.key == "provisioning" {
+                    source["secret"]["optional"] = true.into();
+                }
                 i.volume("secrets")["projected"]["sources"] == json!([source])
                     && *i.mount("secrets")
                         == json!({ "name": "secrets", "mountPath": "/etc/cpgen/secrets", "readOnly": true })
