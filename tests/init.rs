@@ -5,6 +5,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use crate::support::binary::{Folder, Run, finish};
+use crate::support::platform::{Objects, named};
 
 /// Runs cpgen, and expects success and an empty standard error. Returns standard output.
 fn quiet(folder: &Folder, args: &[&str]) -> String {
@@ -80,6 +81,7 @@ fn presets_need_nothing_and_open_nothing() {
         ("enterprise", "confluent-license"),
         ("zookeeper", ""),
         ("quickstart", ""),
+        ("tweets", ""),
         ("kraft", "confluent-license"),
     ] {
         let folder = Folder::new();
@@ -105,6 +107,27 @@ fn the_laptop_preset_fits_a_laptop() {
         let amount = format!("{memory}Gi");
         assert_eq!((total[0], total[3], total[4]), ("TOTAL", amount.as_str(), amount.as_str()), "{table}");
         assert!(text.contains(&format!("{memory} GiB")), "{text}");
+    }
+}
+
+/// Runs the sidecar of two pods in turn. Connect would wait at its stored position if both had the same file.
+#[test]
+fn each_pod_of_the_demo_has_new_tweets_for_the_connector() {
+    let folder = Folder::new();
+    let values = quiet(&folder, &["init", "orders", "--preset", "tweets", "-o", "-"]);
+    let objects = Objects::by(&["render", "-f", "-", "-o", "json"], &values);
+    let connector = &crate::provisioning::parts(&objects)[0]["connectors"]["tweets"]["config"];
+    let script = named(&objects.pod("orders-connect")["containers"], "samples")["args"][0].as_str().unwrap();
+    let four_rounds = format!("sleep() {{ ((++rounds < 4)) || exit 0; }}\n{}", script.replace("/samples/", ""));
+    for pod in ["first", "second"] {
+        let mut sidecar = Command::new("bash");
+        sidecar.args(["-c", &four_rounds]).env("HOSTNAME", pod).current_dir(&folder.0);
+        assert_eq!(finish(sidecar, b"").code, 0);
+        let file = connector["file"].as_str().unwrap().replace("/samples/", "").replace("${env:HOSTNAME}", pod);
+        let tweets: Vec<Value> = folder.read(&file).lines().map(|line| line.parse().unwrap()).collect();
+        let about_kafka = tweets.iter().filter(|tweet| tweet["text"].to_string().to_lowercase().contains("#kafka"));
+        assert_eq!((tweets.len(), about_kafka.count()), (4, 2));
+        assert!(tweets.iter().all(|tweet| tweet["user"]["screen_name"].is_string()));
     }
 }
 

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=values.schema.json
-# A stream of tweets, filtered by hashtag, on a laptop's cluster. A sidecar of Connect writes sample tweets to a file,
-# and headless KSQL copies the tweets about Kafka from the topic `tweets` to the topic `tweets-about-kafka`. This file
-# lacks the connector that sends the file to `tweets`: docs/tweets.md has it, and the commands.
+# A streaming demo for one small node. A sidecar of Connect writes sample tweets to a file, and a connector sends them
+# to the topic `tweets`. KSQL copies those with #kafka to `tweets-about-kafka`, and counts them in `tweets-by-author`.
 name: tweets
 namespace: tweets
 
@@ -28,6 +27,10 @@ connect:
   config:
     key.converter: org.apache.kafka.connect.storage.StringConverter
     value.converter: org.apache.kafka.connect.storage.StringConverter
+    scheduled.rebalance.max.delay.ms: 0 # a new pod takes the connector over at once
+    config.providers: env
+    config.providers.env.class: org.apache.kafka.common.config.provider.EnvVarConfigProvider
+    config.providers.env.param.allowlist.pattern: HOSTNAME
   volumes:
     samples: { mountPath: /samples, readOnly: true, emptyDir: {} }
   sidecars:
@@ -38,9 +41,9 @@ connect:
         - |
           trap exit TERM
           texts=("Rolled all brokers, nobody noticed #kafka" "Lunch was good" "Rain again" "Streams are tables #Kafka")
-          for ((id = 1; ; id++)); do
+          for ((id = EPOCHSECONDS; ; id++)); do
             printf '{"id": %d, "created_at": "%(%FT%T)T", "text": "%s", "user": {"screen_name": "user%d"}}\n' \
-              "$id" -1 "${texts[id % 4]}" "$((id % 3))" >>/samples/tweets.json
+              "$id" -1 "${texts[id % 4]}" "$((id % 3))" >>"/samples/$HOSTNAME.json"
             sleep 1
           done
       resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
@@ -49,6 +52,16 @@ connect:
         readOnlyRootFilesystem: true
         capabilities: { drop: [ALL] }
       volumeMounts: [{ name: samples, mountPath: /samples }]
+
+connectors:
+  tweets:
+    config:
+      connector.class: org.apache.kafka.connect.file.FileStreamSourceConnector
+      # Connect remembers its position in each file. A new pod starts with an empty file, so that needs a new name.
+      file: /samples/${env:HOSTNAME}.json
+      topic: tweets
+      topic.creation.default.partitions: 1
+      topic.creation.default.replication.factor: 1
 
 ksql:
   mode: headless
@@ -65,6 +78,12 @@ ksql:
         SELECT id, created_at, user->screen_name AS author, text
         FROM tweets
         WHERE LCASE(text) LIKE '%#kafka%'
+        EMIT CHANGES;
+
+      CREATE TABLE tweets_by_author WITH (KAFKA_TOPIC = 'tweets-by-author') AS
+        SELECT author, AS_VALUE(author) AS screen_name, COUNT(*) AS tweet_count
+        FROM tweets_about_kafka
+        GROUP BY author
         EMIT CHANGES;
 
 schemaRegistry: { enabled: false }

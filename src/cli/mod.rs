@@ -441,6 +441,8 @@ pub enum Preset {
     Quickstart,
     /// Like `enterprise`, with REST Proxy.
     Kraft,
+    /// A demo for one small node: a connector brings tweets, and ksqlDB filters and counts them.
+    Tweets,
 }
 
 #[cfg_attr(doc, doc = "`cpgen explain`.")]

@@ -17,6 +17,7 @@ const PRODUCTION: &str = include_str!("../../values/production.yaml");
 const SECURE: &str = include_str!("../../values/secure.yaml");
 const ENTERPRISE: &str = include_str!("../../values/enterprise.yaml");
 const ZOOKEEPER: &str = include_str!("../../values/zookeeper.yaml");
+const TWEETS: &str = include_str!("../../values/tweets.yaml");
 
 /// Runs `cpgen init`.
 pub fn run(args: &Init, output: &mut Output) -> Result<(), Failure> {
@@ -54,6 +55,7 @@ fn starter(args: &Init) -> Result<String, Failure> {
         Preset::Secure => SECURE,
         Preset::Enterprise | Preset::Kraft => ENTERPRISE,
         Preset::Zookeeper => ZOOKEEPER,
+        Preset::Tweets => TWEETS,
     };
     let mut findings = Findings::default();
     let flags = Input { name: Some(args.name.clone()), namespace: args.namespace.clone(), ..Input::default() };
