@@ -189,6 +189,8 @@ const NOT_RENDERED: &[(&str, &str)] = &[
     ("patches.0.target.component", "chooses objects"),
     ("kafka.interBrokerListener", "chooses a listener"),
     ("kafka.clientListener", "chooses a listener"),
+    ("binding.listener", "chooses a listener"),
+    ("binding.alsoAdmit.0", "chooses a listener"),
     ("kraft.listener", "chooses a listener"),
     ("kraft.listeners.qzname.tls.clientSecret", "no component dials controllers"),
     ("controlCenter.authentication.clients", "no component is a client of Control Center"),
@@ -364,6 +366,13 @@ fn around(field: &Field) -> Value {
             _ => json!({"url": "https://x", "checksum": checksum()}),
         };
         at(&mut value, &parent(field.path.len() - index - 2), plugin);
+    }
+    if contains("users.qzname.binding.") {
+        let listeners = json!({"apps": {"authentication": {"scramSha512": {}}}});
+        let kafka = json!({"enabled": true, "listeners": listeners, "networkPolicy": {"enabled": true}});
+        let user = json!({"authentication": {"scramSha512": {"secret": "x", "key": "x"}}});
+        value = json!({"namespace": "x", "kafka": kafka, "users": {NAME: user}});
+        merge(&mut value, &off(&clients));
     }
     if contains("users.qzname.acls.0") {
         at(&mut value, &["users", NAME, "acls", "0", "operations"], json!(["All"]));

@@ -2,6 +2,7 @@
 
 mod apply;
 mod architecture;
+mod bindings;
 mod chart;
 mod cli;
 mod clusters;

@@ -24,6 +24,9 @@ pub struct Secrets {
     /// How long new certificates are valid. CAs last ten years.
     #[arg(long, value_name = "TIME", default_value = "365d", value_parser = duration)]
     pub lifetime: Duration,
+    /// Remove earlier CAs from the bindings of users, after `cpgen apply` has replaced a CA.
+    #[arg(long)]
+    pub drop_old_cas: bool,
 }
 
 #[cfg_attr(doc, doc = "`cpgen show client`.")]

@@ -21,11 +21,13 @@ pub fn run(args: &Secrets, output: &mut Output) -> Result<(), Failure> {
         judged(&tree, &input, &Templates::default(), &exceptions::read(&args.exceptions)?, &mut findings)?;
     let values = read::<Values>(&tree, &FORMATS, &mut Findings::default()).unwrap_or_default();
     output.warn(findings);
+    let bindings: Result<Vec<_>, _> = platform.bindings.iter().map(Result::as_ref).collect();
+    let bindings = bindings.map_err(|problem| Failure::Usage(problem.clone()))?;
     let folder = Folder::open(&args.output_dir, &platform.name, platform.namespace.as_deref()).map_err(Failure::Io)?;
-    let options = Options { renews: args.renew, lifetime: args.lifetime };
-    let report = make(&folder, &values, &platform, &options).map_err(Failure::Io)?;
+    let options = Options { renews: args.renew, lifetime: args.lifetime, drops_old_cas: args.drop_old_cas };
+    let report = make(&folder, &values, &platform, &bindings, &options).map_err(Failure::Io)?;
     let mut text: String =
-        report.iter().map(|(file, outcome)| format!("{outcome:8} {}\n", visible(folder.path(file)))).collect();
+        report.files.iter().map(|(file, outcome)| format!("{outcome:8} {}\n", visible(folder.path(file)))).collect();
     for needed in requirements(&platform, &checked).iter().filter(|one| one.kind == "Secret") {
         let made = folder.read(&needed.name).map_err(Failure::Io)?.keys;
         let missing: Vec<&str> =
@@ -34,9 +36,7 @@ pub fn run(args: &Secrets, output: &mut Output) -> Result<(), Failure> {
             text.push_str(&format!("yours    Secret {} {}\n", visible(&needed.name), visible(missing.join(" "))));
         }
     }
-    if report.iter().any(|(_, outcome)| *outcome == "new CA") {
-        output.messages.push_str("note: back this folder up. Without it, the next run makes other CAs and passwords\n");
-    }
+    output.messages.extend(report.notes.iter().map(|note| format!("note: {}\n", visible(note))));
     for component in reading_users_once(&values) {
         let here = platform.namespace.as_ref().map(|name| format!(" -n {name}")).unwrap_or_default();
         output.messages.push_str(&format!(

@@ -1,6 +1,7 @@
 //! The settings of a user and their meaning: `Values` (typed, with all defaults) and `Platform` (resolved; from there
 //! on, user input cannot cause errors).
 
+pub(crate) mod binding;
 pub mod component;
 pub(crate) mod external;
 mod gitops;

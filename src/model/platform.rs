@@ -3,6 +3,7 @@ use kube_verdict::schema::Minor;
 use kube_verdict::source::{Findings, Place};
 use serde::{Serialize, Serializer};
 
+use super::binding::{self, BindingSecret};
 use super::component::kraft::{Kraft, Quorum};
 use super::component::zookeeper::Zookeeper;
 use super::component::{COMPONENTS, mirroring, operations};
@@ -58,6 +59,9 @@ pub struct Platform {
     /// The certificates in the PEM Secrets that the values name.
     #[serde(skip)]
     pub(crate) certificates: Vec<Certificate>,
+    /// The Secret of each `binding` of a user, or why there can be none.
+    #[serde(skip)]
+    pub(crate) bindings: Vec<Result<BindingSecret, String>>,
     /// The objects for cert-manager, below `templates/security`.
     #[serde(skip)]
     pub cert_manager: Vec<TemplateObject>,
@@ -153,6 +157,7 @@ pub(crate) fn resolve_planned(
     }
     let monitoring = monitoring::resolve(&context, &instances, findings);
     let certificates = security::certificates(&context, &instances, findings);
+    let bindings = binding::resolve(&context, &instances, findings);
     if findings.has_errors() {
         accept(findings);
     }
@@ -170,6 +175,7 @@ pub(crate) fn resolve_planned(
         shared_scripts: scripts::config_map(&context),
         cert_manager: security::cert_manager(&context, &certificates),
         certificates,
+        bindings,
         runner: gitops::resolve(&context),
         cluster: context.facts.cluster,
         instances,

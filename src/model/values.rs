@@ -160,6 +160,13 @@ impl Values {
         Ok(())
     }
 
+    /// Returns the users of the platform and of all teams, each after its team and its name.
+    pub(crate) fn all_users(&self) -> impl Iterator<Item = (Option<&str>, &str, &User)> {
+        let of_teams = self.teams.iter().filter_map(|(name, team)| Some((Some(name.as_str()), team.users.as_ref()?)));
+        let sections = std::iter::once((None, &self.users)).chain(of_teams);
+        sections.flat_map(|(team, users)| users.iter().map(move |(name, user)| (team, name.as_str(), user)))
+    }
+
     /// Returns the connectors of the platform and of all teams.
     pub fn all_connectors(&self) -> impl Iterator<Item = &Connector> {
         let of_teams = self.teams.values().flat_map(|team| &team.connectors);

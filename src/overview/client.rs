@@ -6,8 +6,7 @@ use crate::model::part::listener::Listener;
 use crate::model::part::oauth::OAuth;
 use crate::model::part::sasl::Mechanism;
 use crate::model::part::secret::SecretKey;
-use crate::model::part::tls::ClientAuth;
-use crate::model::resolved::{Audience, Properties, is_subject};
+use crate::model::resolved::{Properties, bootstrap_servers, is_subject};
 use crate::model::{Platform, Values};
 use crate::secrets::{login, quoted};
 
@@ -43,22 +42,17 @@ impl<'a> Client<'a> {
         if !kafka.enabled {
             return Err(("the platform has no brokers".to_owned(), "ask whoever runs external.kafka".to_owned()));
         }
-        let of_teams = values.teams.values().flat_map(|team| team.users.iter().flatten());
-        let declared = values.users.iter().chain(of_teams).find(|(name, _)| *name == user);
-        let scram = declared.and_then(|(_, own)| own.authentication.as_ref()?.mechanisms().into_iter().next());
-        let login = |listener: &'a Listener| {
-            let takes = |mechanism| listener.mechanisms().iter().any(|(own, _)| *own == mechanism);
-            match (scram, listener.oauth()) {
-                (Some((mechanism, at)), _) => takes(mechanism).then(|| Login::Password(mechanism, at.clone())),
-                _ if listener.authentication.is_none() => {
-                    (is_subject(user) == needs_certificate(listener)).then_some(Login::None)
-                }
-                _ if is_subject(user) => None,
-                (None, Some(oauth)) => Some(Login::Token(oauth)),
-                (None, None) => {
-                    takes(Mechanism::Plain).then(|| Login::Password(Mechanism::Plain, SecretKey::of(YOURS, "password")))
-                }
+        let scram = values.all_users().find(|(_, name, _)| *name == user).and_then(|(.., declared)| declared.scram());
+        let login = |listener: &'a Listener| match (scram, listener.oauth()) {
+            (Some((mechanism, at)), _) => listener.takes(mechanism).then(|| Login::Password(mechanism, at.clone())),
+            _ if listener.authentication.is_none() => {
+                (is_subject(user) == listener.needs_certificate()).then_some(Login::None)
             }
+            _ if is_subject(user) => None,
+            (None, Some(oauth)) => Some(Login::Token(oauth)),
+            (None, None) => listener
+                .takes(Mechanism::Plain)
+                .then(|| Login::Password(Mechanism::Plain, SecretKey::of(YOURS, "password"))),
         };
         let listeners = kafka.listeners.iter().filter(|(name, _)| match wanted {
             Some(wanted) => *name == wanted,
@@ -73,12 +67,7 @@ impl<'a> Client<'a> {
                 format!("add it to `users` with `authentication`, or take another --listener: {}", names.join(", "));
             return Err((format!("{which} takes the user `{}`", excerpt(user)), fix));
         };
-        let endpoints = platform.instances.iter().flat_map(|instance| &instance.endpoints);
-        let endpoints = endpoints.filter(|one| one.component == "kafka" && one.purpose == name.to_uppercase());
-        let is_outside = !listener.expose.ways().is_empty();
-        let addresses =
-            endpoints.filter(|one| !is_outside || one.audience == Audience::Outside).map(|one| one.address.as_str());
-        Ok(Client { user, mount, name, listener, bootstrap: addresses.take(3).collect::<Vec<_>>().join(","), login })
+        Ok(Client { user, mount, name, listener, bootstrap: bootstrap_servers(&platform.instances, name), login })
     }
 
     fn file(&self, at: &SecretKey) -> String {
@@ -101,7 +90,7 @@ impl<'a> Client<'a> {
     }
 
     fn pair(&self) -> Option<[SecretKey; 2]> {
-        needs_certificate(self.listener).then(|| ["tls.crt", "tls.key"].map(|key| SecretKey::of(YOURS, key)))
+        self.listener.needs_certificate().then(|| ["tls.crt", "tls.key"].map(|key| SecretKey::of(YOURS, key)))
     }
 
     fn password(&self) -> Option<SecretKey> {
@@ -195,8 +184,4 @@ impl<'a> Client<'a> {
         let last = self.password().map(|at| format!("# Also set {password} to the content of {}\n", self.file(&at)));
         self.head("librdkafka") + &lines + &last.unwrap_or_default()
     }
-}
-
-fn needs_certificate(listener: &Listener) -> bool {
-    listener.tls.as_ref().is_some_and(|tls| tls.client_auth == ClientAuth::Required)
 }

@@ -1,6 +1,6 @@
 //! A folder with one manifest for each Secret, and the CAs below `ca/`, which `kubectl apply -f` does not enter.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, DirBuilder, File};
 use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
@@ -24,6 +24,8 @@ pub(crate) struct Secret {
     pub keys: BTreeMap<String, String>,
     /// The subject and the names of its certificate.
     pub issued_for: String,
+    /// The platform for which cpgen has written its file.
+    pub platform: String,
 }
 
 pub(crate) struct Folder {
@@ -83,9 +85,33 @@ impl Folder {
 
     /// Returns a Secret, or one without keys if there is no file for it.
     pub fn read(&self, name: &str) -> Result<Secret> {
-        let file = format!("{name}.yaml");
-        let Some(text) = self.read_file(&file)? else { return Ok(Secret::default()) };
-        let path = self.path(&file);
+        self.read_from(&format!("{name}.yaml"), self.namespace.as_deref(), name)
+    }
+
+    /// Like [`Folder::read`], for the Secret of an application.
+    pub fn read_binding(&self, namespace: &str, name: &str) -> Result<Secret> {
+        self.read_from(&binding_file(namespace, name), Some(namespace), name)
+    }
+
+    /// Returns the namespace and the name of each binding that the folder has for this platform.
+    pub fn bindings(&self) -> Result<BTreeSet<(String, String)>> {
+        let mut bindings = BTreeSet::new();
+        for entry in fs::read_dir(&self.root).with_context(|| format!("cannot read {}", self.root.display()))? {
+            let file = entry?.file_name().to_string_lossy().into_owned();
+            let Some((namespace, name)) = file.strip_suffix(".yaml").and_then(|stem| stem.split_once('_')) else {
+                continue;
+            };
+            // The folder may hold files of the user, and of other platforms.
+            if self.read_binding(namespace, name).is_ok_and(|secret| secret.platform == self.platform) {
+                bindings.insert((namespace.to_owned(), name.to_owned()));
+            }
+        }
+        Ok(bindings)
+    }
+
+    fn read_from(&self, file: &str, namespace: Option<&str>, name: &str) -> Result<Secret> {
+        let Some(text) = self.read_file(file)? else { return Ok(Secret::default()) };
+        let path = self.path(file);
         // A message of the parser could quote a password.
         let documents = yaml::read(&Source::new(&*path, text.trim_start_matches('\u{feff}'))).unwrap_or_default();
         let [document] = &documents[..] else { bail!("{path} is not one Secret; repair or remove it") };
@@ -93,10 +119,7 @@ impl Folder {
         if object.get("sops").is_some() {
             bail!("{path} is encrypted; decrypt it, and encrypt copies in another folder");
         }
-        if object["kind"] != "Secret"
-            || metadata["name"] != name
-            || metadata["namespace"].as_str() != self.namespace.as_deref()
-        {
+        if object["kind"] != "Secret" || metadata["name"] != name || metadata["namespace"].as_str() != namespace {
             bail!("{path} is not the Secret {name} of this namespace; choose another --output-dir");
         }
         if metadata["annotations"][FORMAT.0].as_str().is_some_and(|format| format != FORMAT.1) {
@@ -104,6 +127,7 @@ impl Folder {
         }
         let mut secret = Secret {
             issued_for: metadata["annotations"][ISSUED_FOR].as_str().unwrap_or_default().into(),
+            platform: metadata["annotations"][PLATFORM_LABEL].as_str().unwrap_or_default().into(),
             ..Secret::default()
         };
         for field in ["data", "stringData"] {
@@ -117,21 +141,38 @@ impl Folder {
     }
 
     pub fn write(&self, name: &str, secret: &Secret) -> Result<()> {
+        self.write_manifest(&format!("{name}.yaml"), &self.manifest(self.namespace.as_deref(), name, secret))
+    }
+
+    pub fn write_binding(&self, namespace: &str, name: &str, secret: &Secret) -> Result<()> {
+        let mut manifest = self.manifest(Some(namespace), name, secret);
+        manifest["type"] = "servicebinding.io/kafka".into();
+        self.write_manifest(&binding_file(namespace, name), &manifest)
+    }
+
+    fn manifest(&self, namespace: Option<&str>, name: &str, secret: &Secret) -> Value {
         let mut metadata = json!({ "name": name });
-        if let Some(namespace) = &self.namespace {
-            metadata["namespace"] = namespace.as_str().into();
+        if let Some(namespace) = namespace {
+            metadata["namespace"] = namespace.into();
         }
         // Not the label, by which users delete and prune a platform.
         metadata["annotations"] = json!({ FORMAT.0: FORMAT.1, PLATFORM_LABEL: self.platform });
         if !secret.issued_for.is_empty() {
             metadata["annotations"][ISSUED_FOR] = secret.issued_for.as_str().into();
         }
-        let object: Value =
-            json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": secret.keys });
-        let mut text = String::new();
-        yaml::write(&object, &mut text);
-        self.write_file(&format!("{name}.yaml"), &format!("{}\n", text.trim_end()))
+        json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": secret.keys })
     }
+
+    fn write_manifest(&self, file: &str, manifest: &Value) -> Result<()> {
+        let mut text = String::new();
+        yaml::write(manifest, &mut text);
+        self.write_file(file, &format!("{}\n", text.trim_end()))
+    }
+}
+
+/// Returns the file of an application's Secret. No other Secret has it, because names cannot contain `_`.
+pub(super) fn binding_file(namespace: &str, name: &str) -> String {
+    format!("{namespace}_{name}.yaml")
 }
 
 /// Returns the text in a value of `data`.

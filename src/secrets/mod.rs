@@ -1,15 +1,17 @@
 //! Makes the certificates and passwords that the values name. It is the only module that holds a secret.
 
 mod authority;
+mod binding;
 mod folder;
 mod passwords;
 
-use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::{Result, bail};
 
+use crate::model::binding::BindingSecret;
 use crate::model::security::Certificate;
 use crate::model::{Platform, Values};
 use authority::Authority;
@@ -20,12 +22,34 @@ pub(crate) struct Options {
     /// True if certificates that exist are issued again.
     pub renews: bool,
     pub lifetime: Duration,
+    /// True if bindings trust only the CA that the values name.
+    pub drops_old_cas: bool,
+}
+
+/// What a run has done.
+#[derive(Default)]
+pub(crate) struct Report {
+    /// The file of each Secret or new CA, with what has happened to it.
+    pub files: Vec<(String, &'static str)>,
+    /// What the user has to do next.
+    pub notes: BTreeSet<String>,
 }
 
 /// A Secret as the folder has it, and as it shall be.
 struct Edit {
     before: Secret,
     after: Secret,
+}
+
+impl Edit {
+    /// Calls `write` if the Secret has changed, and returns the word for the report.
+    fn save(&self, write: impl FnOnce(&Secret) -> Result<()>) -> Result<&'static str> {
+        if self.before == self.after {
+            return Ok("kept");
+        }
+        write(&self.after)?;
+        Ok(if self.before.keys.is_empty() { "created" } else { "updated" })
+    }
 }
 
 struct Run<'a> {
@@ -35,13 +59,14 @@ struct Run<'a> {
     authorities: BTreeMap<String, Authority>,
 }
 
-/// Completes the folder. Returns each Secret or new CA, with what has happened to it. After an error nothing is written.
+/// Completes the folder. After an error nothing is written.
 pub(crate) fn make(
     folder: &Folder,
     values: &Values,
     platform: &Platform,
+    bindings: &[&BindingSecret],
     options: &Options,
-) -> Result<Vec<(String, &'static str)>> {
+) -> Result<Report> {
     let mut run = Run { folder, platform: &platform.name, edits: BTreeMap::new(), authorities: BTreeMap::new() };
     for certificate in platform.certificates.iter().filter(|certificate| !certificate.is_issued(values)) {
         run.certificate(certificate, options)?;
@@ -61,24 +86,25 @@ pub(crate) fn make(
             _ => {}
         }
     }
-    let mut report = Vec::new();
+    let mut report = Report::default();
+    let mut binding_edits = Vec::new();
+    for wanted in bindings {
+        binding_edits.extend(run.binding(wanted, options, &mut report)?.map(|edit| (*wanted, edit)));
+    }
+    run.unused_bindings(bindings, &mut report)?;
     // CAs first, so that a run that is killed leaves no certificate without one.
     for (name, authority) in run.authorities.iter().filter(|(_, authority)| !authority.is_saved) {
         authority.save(folder, run.platform, name)?;
-        report.push((Authority::file(run.platform, name), "new CA"));
+        report.files.push((Authority::file(run.platform, name), "new CA"));
+        report.notes.insert("back this folder up. Without it, the next run makes other CAs and passwords".to_owned());
     }
-    for (name, Edit { before, after }) in &run.edits {
-        if before != after {
-            folder.write(name, after)?;
-        }
-        let outcome = if before == after {
-            "kept"
-        } else if before.keys.is_empty() {
-            "created"
-        } else {
-            "updated"
-        };
-        report.push((format!("{name}.yaml"), outcome));
+    for (name, edit) in &run.edits {
+        report.files.push((format!("{name}.yaml"), edit.save(|secret| folder.write(name, secret))?));
+    }
+    // Bindings last, so that none has a password that the folder lacks.
+    for (BindingSecret { namespace, name, .. }, edit) in binding_edits {
+        let outcome = edit.save(|secret| folder.write_binding(namespace, name, secret))?;
+        report.files.push((folder::binding_file(namespace, name), outcome));
     }
     Ok(report)
 }

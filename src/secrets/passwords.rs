@@ -36,11 +36,8 @@ pub(super) fn groups(values: &Values, platform: &Platform) -> Result<Vec<Group>>
         let keys = keys.into_iter().map(|(key, text)| (key.to_owned(), text)).collect();
         all.push(Group { secret: secret.to_owned(), keys });
     };
-    let of_teams = values.teams.values().flat_map(|team| team.users.iter().flatten());
-    for login in values.users.iter().chain(of_teams).filter_map(|(_, user)| user.authentication.as_ref()) {
-        for at in [&login.scram_sha256, &login.scram_sha512].into_iter().flatten() {
-            add(&at.secret, vec![(&at.key, password()?)]);
-        }
+    for (_, at) in values.all_users().filter_map(|(.., user)| user.scram()) {
+        add(&at.secret, vec![(&at.key, password()?)]);
     }
     for (secret, users, clients) in interfaces(values).into_iter().filter_map(|interface| interface.users) {
         let own = password()?;

@@ -49,7 +49,17 @@ impl Listener {
 
     /// True if it refuses anonymous clients.
     pub(crate) fn authenticates(&self) -> bool {
-        self.authentication.is_some() || self.tls.as_ref().is_some_and(|tls| tls.client_auth == ClientAuth::Required)
+        self.authentication.is_some() || self.needs_certificate()
+    }
+
+    /// True if it refuses clients without a certificate.
+    pub(crate) fn needs_certificate(&self) -> bool {
+        self.tls.as_ref().is_some_and(|tls| tls.client_auth == ClientAuth::Required)
+    }
+
+    /// True if clients can log in with this mechanism.
+    pub(crate) fn takes(&self, mechanism: Mechanism) -> bool {
+        self.mechanisms().iter().any(|(own, _)| *own == mechanism)
     }
 
     /// Its mechanisms with passwords.

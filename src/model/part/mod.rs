@@ -1,6 +1,7 @@
 //! Settings that several components share.
 
 pub mod authorization;
+pub mod binding;
 pub mod disk;
 pub mod expose;
 pub mod file;

@@ -1,5 +1,7 @@
 use serde::Serialize;
 
+use super::Instance;
+
 /// An address to which clients connect.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -37,4 +39,12 @@ impl Endpoint {
 pub(crate) fn host_in(address: &str) -> &str {
     let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
     rest.rsplit_once(':').map_or(rest, |(host, _)| host)
+}
+
+/// Returns `bootstrap.servers` for the clients of a listener.
+pub(crate) fn bootstrap_servers(instances: &[Instance], listener: &str) -> String {
+    let endpoints = instances.iter().flat_map(|instance| &instance.endpoints);
+    let of_listener =
+        endpoints.filter(|endpoint| endpoint.component == "kafka" && endpoint.purpose.eq_ignore_ascii_case(listener));
+    of_listener.map(|endpoint| endpoint.address.as_str()).take(3).collect::<Vec<_>>().join(",")
 }

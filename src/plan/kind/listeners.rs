@@ -1,14 +1,16 @@
 //! Another port, TLS or authentication for a listener in use. Clients move to a listener with the new settings before the old
 //! one changes. If that cannot stand beside the old one, a temporary listener takes its place meanwhile.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use kube_verdict::diff::Risk;
 use kube_verdict::source::Findings;
 
 use super::authorization;
 use crate::model::Values;
+use crate::model::binding::bound_users;
 use crate::model::part::listener::Listener;
 use crate::model::part::sasl::{Logins, Mechanism};
-use crate::model::part::tls::ClientAuth;
 use crate::model::task::Task;
 use crate::plan::draft::{Draft, State};
 use crate::plan::edit::below;
@@ -33,14 +35,12 @@ pub(in crate::plan) fn serves(old: &Listener, new: &Listener) -> bool {
         one.mechanisms().into_iter().map(users).collect::<Vec<_>>()
     };
     let issuer = |one: &Listener| one.oauth().map(|oauth| (oauth.issuer.clone(), oauth.audience.clone()));
-    let needs_certificate =
-        |one: &Listener| one.tls.as_ref().is_some_and(|tls| tls.client_auth == ClientAuth::Required);
     old.port == new.port
         && old.protocol() == new.protocol()
         && old.exposed_protocol() == new.exposed_protocol()
         && logins(old).iter().all(|login| logins(new).contains(login))
         && (old.oauth().is_none() || issuer(old) == issuer(new))
-        && (needs_certificate(old) || !needs_certificate(new))
+        && (old.needs_certificate() || !new.needs_certificate())
         && hosts(old) == hosts(new)
         && node_ports(old) == node_ports(new)
 }
@@ -171,8 +171,28 @@ fn add(draft: &mut Draft, retired: &[String]) -> Result<Vec<(String, String)>, F
         old.jvm_options.iter().chain(new.jvm_options.iter().filter(|option| !old.jvm_options.contains(option)));
     next.set(&["kafka", "jvmOptions"], options.map(|option| option.0.as_str()).collect::<Vec<_>>());
     authorization::prepare(&now, &target, &mut next);
+    admit_applications(&now, &target, &temporary, &mut next);
     draft.push(Step::new("add-listeners", "Add the new listeners", about), next)?;
     Ok(temporary)
+}
+
+/// Lets each application with a binding reach its old, its temporary and its new listener, until the last stage.
+fn admit_applications(now: &State, target: &State, temporary: &[(String, String)], next: &mut Side) {
+    let mut admitted: BTreeMap<Vec<&str>, BTreeSet<&str>> = BTreeMap::new();
+    for State { values, side, .. } in [now, target] {
+        for bound in bound_users(values) {
+            let listener = bound.listener(values).map(|(name, _)| name);
+            let stand_in = temporary.iter().filter(|(name, _)| Some(name.as_str()) == listener).map(|(_, other)| other);
+            let names = stand_in.chain(&bound.binding.also_admit).map(String::as_str).chain(listener);
+            if !admitted.contains_key(&bound.path) {
+                next.take(&bound.path, side);
+            }
+            admitted.entry(bound.path).or_default().extend(names);
+        }
+    }
+    for (path, listeners) in admitted {
+        next.set(&below(&path, &["alsoAdmit"]), Vec::from_iter(listeners));
+    }
 }
 
 /// Moves the brokers and the platform's components to the listeners that `chosen` returns, and waits until `left` are idle.

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::COMPONENT;
 use super::advertise::Listeners;
+use crate::model::binding::admitted_namespaces;
 use crate::model::part::listener::Listener;
 use crate::model::resolved::{
     CONTROLLER_CLIENTS, Context, Instance, METRICS, all_pools, clients_rule, open_rule, policy, ports,
@@ -79,8 +80,20 @@ fn ingress(context: &Context, instances: &[Instance]) -> Vec<Value> {
         clients["ports"] = ports(open);
     }
     rules.push(clients);
-    rules.extend(open_rule(instances).filter(|_| own.enabled));
+    if own.enabled {
+        rules.extend(open_rule(instances));
+        rules.extend(admitted_namespaces(context.values).into_iter().map(binding_rule));
+    }
     rules
+}
+
+/// Returns the rule that admits the applications in some namespaces to one port.
+fn binding_rule((port, namespaces): (u32, BTreeSet<Option<&str>>)) -> Value {
+    let peer = |namespace: Option<&str>| match namespace {
+        Some(name) => json!({ "namespaceSelector": { "matchLabels": { "kubernetes.io/metadata.name": name } } }),
+        None => json!({ "podSelector": {} }),
+    };
+    json!({ "from": namespaces.into_iter().map(peer).collect::<Value>(), "ports": ports([port].into()) })
 }
 
 /// Returns the ports that only the platform's own pods dial: those of replication and of Jolokia.

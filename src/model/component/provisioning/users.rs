@@ -7,6 +7,7 @@ use serde_json::{Map, Value, json};
 use super::Scope;
 use super::acls::{self, ALL, Acl};
 use super::topics::Presence;
+use crate::model::part::binding::Binding;
 use crate::model::part::format::Count;
 use crate::model::part::listener::Listener;
 use crate::model::part::quantity::Bytes;
@@ -32,6 +33,20 @@ pub struct User {
     pub acls: Option<Vec<Acl>>,
     /// All quotas of the user, for each broker. The Job removes others. Unset: its quotas stay as they are.
     pub quotas: Option<Quotas>,
+    /// `cpgen secrets` writes the Secret `PLATFORM-USER-binding` with all that the user's application needs (Service Binding):
+    /// `{ namespace: shop }`. It needs `authentication`.
+    pub binding: Option<Binding>,
+}
+
+impl User {
+    pub(crate) fn is_absent(&self) -> bool {
+        self.state == Presence::Absent
+    }
+
+    /// Returns its mechanism, and where its password is.
+    pub(crate) fn scram(&self) -> Option<(Mechanism, &SecretKey)> {
+        self.authentication.as_ref()?.mechanisms().into_iter().next()
+    }
 }
 
 /// The SCRAM credential of a user. Set exactly one mechanism.
@@ -75,7 +90,7 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
             let sentence = format!("`{name}` is a user of the platform itself");
             context.error(findings, "user-name", &path, sentence, "give this one another name");
         }
-        if user.state == Presence::Absent {
+        if user.is_absent() {
             continue;
         }
         check_managed(context, &path, user, findings);
@@ -140,7 +155,7 @@ fn check_login(context: &Context, path: &[&str], login: &UserAuthentication, fin
     let path = [&path[..], &[mechanism.key()]].concat();
     check_reference(context, &path, ("secret", &at.secret), &[("key", &at.key)], findings);
     let own = &context.values.kafka;
-    if own.enabled && !own.listeners.values().any(|listener| takes(listener, mechanism)) {
+    if own.enabled && !own.listeners.values().any(|listener| listener.takes(mechanism)) {
         let sentence = format!("this user cannot authenticate, because no listener takes {}", mechanism.name());
         let fix = format!("add `authentication: {{ {}: {{}} }}` to one of kafka.listeners", mechanism.key());
         context.error(findings, NO_LISTENER, &path, sentence, fix);
@@ -169,10 +184,6 @@ fn check_identity(context: &Context, path: &[&str], name: &str, findings: &mut F
     };
     let sentence = format!("`{}` cannot authenticate, because {sentence}", excerpt(name));
     context.error(findings, NO_LISTENER, path, sentence, fix);
-}
-
-fn takes(listener: &Listener, mechanism: Mechanism) -> bool {
-    listener.mechanisms().iter().any(|(own, _)| *own == mechanism)
 }
 
 /// Returns the users of the platform's own components, if they need permissions that only the Job can give them.
@@ -240,11 +251,11 @@ fn mapping_rules<'a>(context: &'a Context) -> Option<&'a String> {
 }
 
 fn one(name: &str, user: &User, secrets: &mut SecretFiles) -> Value {
-    if user.state == Presence::Absent {
+    if user.is_absent() {
         return json!({ "absent": true });
     }
     let mut fields = Map::new();
-    if let Some((mechanism, at)) = user.authentication.iter().flat_map(UserAuthentication::mechanisms).next() {
+    if let Some((mechanism, at)) = user.scram() {
         let scram = json!({ "mechanism": mechanism.name(), "name": name, "passwordFile": secrets.add(at) });
         fields.insert("scram".into(), scram);
     }
@@ -292,7 +303,7 @@ pub fn login_clients(context: &Context, scope: &Scope, secrets: &mut SecretFiles
         .extend(component_logins(context).iter().map(|(_, mechanism, _)| *mechanism).filter(|_| scope.team.is_none()));
     let mut client = |mechanism| {
         let mut listeners = context.values.kafka.listeners.values();
-        let listener = listeners.find(|listener| takes(listener, mechanism))?;
+        let listener = listeners.find(|listener| listener.takes(mechanism))?;
         let address = |host: &str| Some(format!("{}:{}", host.rsplit_once(':')?.0, listener.port.0));
         let bootstrap: Vec<String> = brokers.bootstrap.split(',').filter_map(address).collect();
         let mut properties = Properties::default();
