@@ -14,6 +14,7 @@ mod disks;
 mod emit;
 mod errors;
 mod fleet;
+mod forward;
 mod fuzz;
 mod gates;
 mod generated;

@@ -22,6 +22,7 @@ const EXAMPLES: &[(&str, &[&str])] = &[
     ("plan takeover", &["release.yaml -f orders.yaml --output-dir takeover"]),
     ("plan kraft", &["-f orders.yaml --output-dir migration"]),
     ("plan controllers", &["-f orders.yaml --output-dir controllers"]),
+    ("forward", &["orders -n streaming"]),
     ("history", &["orders -n streaming"]),
     ("rollback", &["-n streaming --dry-run", "3 --name orders -n streaming"]),
     ("restart", &["kafka -n streaming", "orders-kafka-2 -n streaming --accept unhealthy"]),

@@ -26,7 +26,7 @@ pub use plan::{
     Plan, PlanBackup, PlanChange, PlanControllers, PlanFailover, PlanInput, PlanKraft, PlanRestore, PlanTakeover,
 };
 pub use render::{Format, Render};
-pub use running::{Address, Connection, Consent, History, Live, Report, Restart, Rollback, Uninstall};
+pub use running::{Address, Connection, Consent, Forward, History, Live, Report, Restart, Rollback, Uninstall};
 pub use secrets::{ClientLibrary, Secrets, ShowClient};
 pub use status::{Status, StatusFormat};
 
@@ -85,6 +85,9 @@ pub enum Command {
     Apply(Apply),
     /// Show whether a running platform is healthy, and the cause of each problem.
     Status(Status),
+    /// Make the brokers and HTTP servers of a running platform reachable on localhost.
+    #[command(after_help = examples::of("forward"))]
+    Forward(Forward),
     /// List the last ten revisions of a running platform.
     #[command(after_help = examples::of("history"))]
     History(History),

@@ -57,6 +57,17 @@ pub struct Consent {
     pub timeout: Duration,
 }
 
+#[cfg_attr(doc, doc = "`cpgen forward`.")]
+#[derive(Args, Debug)]
+pub struct Forward {
+    /// Name of the platform, like `--name`.
+    #[arg(value_name = "NAME", value_parser = name, conflicts_with = "name")]
+    pub platform: Option<String>,
+    /// The platform.
+    #[command(flatten)]
+    pub address: Address,
+}
+
 #[cfg_attr(doc, doc = "`cpgen history`.")]
 #[derive(Args, Debug)]
 pub struct History {

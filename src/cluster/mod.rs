@@ -7,6 +7,7 @@ mod child;
 mod error;
 mod process;
 mod request;
+mod tunnel;
 mod watch;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,6 +20,7 @@ pub use error::{Error, ErrorKind};
 pub use process::{Process, Target};
 pub(crate) use request::plural;
 pub use request::{ApplyMode, Cascade, Exec, Logs, Patch, Query};
+pub(crate) use tunnel::Tunnel;
 
 /// The result of a call.
 pub type Result<T> = std::result::Result<T, Error>;

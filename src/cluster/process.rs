@@ -15,7 +15,7 @@ use super::request::plural;
 use super::watch::Watch;
 use super::{
     ApplyMode, Cascade, Error, ErrorKind, Exec, Kubectl, Listing, Logs, ObjectRef, Outline, Patch, Query, Result,
-    Server,
+    Server, Tunnel,
 };
 use crate::manifest::json::{text, unpacked};
 
@@ -57,6 +57,17 @@ impl Process {
             process.target.context = current.is_success.then(|| current.stdout.trim().to_owned());
         }
         Ok(process)
+    }
+
+    /// Returns the cluster that its calls go to.
+    pub(crate) fn target(&self) -> &Target {
+        &self.target
+    }
+
+    /// Opens a tunnel to a port of a pod.
+    pub(crate) fn tunnel(&self, namespace: &str, pod: &str, port: u16) -> Result<Tunnel> {
+        let (pod, port, namespace) = (format!("pod/{pod}"), format!(":{port}"), format!("--namespace={namespace}"));
+        Tunnel::open(self.command(&["port-forward", &pod, &port, "--address=127.0.0.1", &namespace]))
     }
 
     fn command(&self, arguments: &[&str]) -> Command {

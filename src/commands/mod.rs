@@ -10,6 +10,7 @@ mod explain;
 mod failure;
 mod files;
 mod fleet;
+mod forward;
 mod history;
 mod import;
 mod init;
@@ -77,6 +78,7 @@ pub fn main() -> ExitCode {
         command @ (Command::Rollback(_) | Command::Restart(_) | Command::Uninstall(_)) => {
             running::run(&command, &mut output)
         }
+        Command::Forward(args) => forward::run(&args),
         Command::Report(args) => report::run(&args, &mut output),
         Command::Secrets(args) => secrets::run(&args, &mut output),
         Command::Import(args) => import::run(&args, &mut output),

@@ -5,7 +5,7 @@ use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 use crate::cli::Cli;
 
 /// Commands of Helm and kubectl, each with the command line of cpgen that does the same.
-const COMMANDS: [(&str, &str); 10] = [
+const COMMANDS: [(&str, &str); 11] = [
     ("build", "cpgen render -f values.yaml"),
     ("create", "cpgen init"),
     ("delete", "cpgen uninstall NAME"),
@@ -13,6 +13,7 @@ const COMMANDS: [(&str, &str); 10] = [
     ("install", "cpgen apply -f values.yaml"),
     ("list", "cpgen status -A"),
     ("ls", "cpgen status -A"),
+    ("port-forward", "cpgen forward"),
     ("rollout", "cpgen restart"),
     ("template", "cpgen render -f values.yaml"),
     ("upgrade", "cpgen apply -f values.yaml"),

@@ -68,7 +68,7 @@ pub(crate) fn admitted_namespaces(values: &Values) -> BTreeMap<u32, BTreeSet<Opt
 fn open_to_applications<'v>(values: &'v Values, name: &str) -> Option<&'v Listener> {
     let kafka = &values.kafka;
     let is_for_nodes = name == kafka.inter_broker_listener && name != kafka.client_listener;
-    kafka.listeners.get(name).filter(|_| kafka.enabled && !is_for_nodes)
+    kafka.listeners.get(name).filter(|listener| kafka.enabled && !is_for_nodes && !listener.is_forwarded())
 }
 
 impl BoundUser<'_> {

@@ -108,7 +108,7 @@ fn for_clients(listener: &Listener) -> Value {
     let login = |(mechanism, logins): (Mechanism, Logins)| {
         json!([mechanism.name(), (mechanism == Mechanism::Plain).then_some([logins.secret, logins.brokers])])
     };
-    json!([
+    let settings = json!([
         listener.port,
         [listener.protocol(), listener.exposed_protocol()],
         listener.tls.as_ref().map(|tls| (&tls.secret, tls.client_auth == ClientAuth::Required)),
@@ -116,7 +116,12 @@ fn for_clients(listener: &Listener) -> Value {
         listener.oauth().map(|oauth| [&oauth.issuer, &oauth.audience]),
         listener.expose.hosts(listener.port).map(|hosts| (hosts.host, hosts.port)),
         listener.expose.node_port.as_ref().map(|ports| (ports.first, &ports.advertise.host)),
-    ])
+    ]);
+    // Running platforms have stored the digest of the list above.
+    match listener.expose.first_port().filter(|_| listener.expose.node_port.is_none()) {
+        Some(first) => json!([settings, first]),
+        None => settings,
+    }
 }
 
 /// True for a number of replicas that a server stores when it creates a topic or the cluster.

@@ -91,6 +91,11 @@ const ANNOTATIONS: &[Entry] = &[
         "`1`: the format of the file. They have `cpgen.dev/platform` as an annotation, so that they are not pruned.",
     ],
     ["cpgen.dev/issued-for", "the same", "What a certificate was made for. If that changes, it is issued again."],
+    [
+        "cpgen.dev/port-forward-v1",
+        "pods of brokers",
+        "For `cpgen forward`: `LISTENER:LOCAL:PORT`, where `LOCAL` is the local port for ordinal 0.",
+    ],
     ["cpgen.dev/restored-from", "what a restore creates", "The uid of the VolumeSnapshot in the backup."],
     [
         "cpgen.dev/stop-at",

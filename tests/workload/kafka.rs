@@ -297,6 +297,22 @@ fn passthrough() -> Vec<Case> {
             way("tlsRoute", merged(&own(), &json!({ "gateway": { "name": "g" } }))),
             move |i| annotated(i.get("TLSRoute", "-own-1")),
         ),
+        case(
+            "portForward.first",
+            merged(
+                &exposed(json!({ "portForward": { "first": 20000 } })),
+                &json!({ "networkPolicy": { "enabled": true } }),
+            ),
+            |i| {
+                let is_closed = |kind| !i.get(kind, "")["spec"].to_string().contains("9777");
+                has(Some(&advertised(i, "pod.properties")), "OWN://localhost:{20000+ordinal}")
+                    && i.config("server.properties").contains("OWN://127.0.0.1:9777")
+                    && is_closed("Service")
+                    && is_closed("NetworkPolicy")
+                    && i.get("Service", "-own-0").is_null()
+            },
+        ),
+        refused("local ports beyond the last", exposed(json!({ "portForward": { "first": 65535 } })), "bad-format"),
         refused("no gateway", way("tlsRoute", json!({})), "bad-reference"),
         refused("a host that TLS cannot name", way("route", json!({ "host": "B{id}.own" })), "bad-host"),
         refused("a bootstrap host for one broker", way("route", json!({ "bootstrap": "b{id}.own" })), "bad-host"),

@@ -10,14 +10,17 @@ use super::tls::{ClientAuth, ListenerTls};
 /// The default port of the controllers' listener.
 pub(crate) const CONTROLLER_PORT: u32 = 9093;
 
+/// The annotation of brokers for `cpgen forward`. It lists `LISTENER:LOCAL:PORT`, where `LOCAL` is the port for ordinal 0.
+pub(crate) const FORWARD_ANNOTATION: &str = "cpgen.dev/port-forward-v1";
+
 /// A listener: a port on which brokers accept connections.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Listener {
     /// Port of this listener in the pods. Each listener needs its own.
     pub port: Port,
-    /// How clients outside the cluster reach this listener: `nodePort`, `loadBalancer`, `ingress`, `route` or
-    /// `tlsRoute`. Empty: only pods in the cluster can connect.
+    /// How clients outside the cluster reach this listener: `nodePort`, `loadBalancer`, `ingress`, `route`,
+    /// `tlsRoute` or `portForward`. Empty: only pods in the cluster can connect.
     pub expose: ListenerExpose,
     /// TLS settings. Unset: connections are not encrypted.
     pub tls: Option<ListenerTls>,
@@ -45,6 +48,11 @@ impl Listener {
     /// The `security.protocol` of clients that come through `expose`.
     pub(crate) fn exposed_protocol(&self) -> &'static str {
         protocol(self.tls.is_some() || self.has_tls_in_front(), self.authentication.is_some())
+    }
+
+    /// True if it is bound to the loopback address of each pod, for `cpgen forward`.
+    pub(crate) fn is_forwarded(&self) -> bool {
+        self.expose.port_forward.is_some()
     }
 
     /// True if it refuses anonymous clients.
@@ -113,6 +121,8 @@ pub struct ListenerExpose {
     pub route: Option<BrokerRoutes>,
     /// A TLSRoute for each broker, from version 1.5 of the Gateway API on. The listener needs `tls`.
     pub tls_route: Option<BrokerTlsRoutes>,
+    /// A port on your own machine for each broker, which `cpgen forward` opens. No other pod can reach the listener.
+    pub port_forward: Option<BrokerPortForwards>,
 }
 
 /// The names under which clients reach brokers. The host contains `{id}` or `{ordinal}`.
@@ -136,6 +146,7 @@ impl ListenerExpose {
             ("ingress", self.ingress.is_some()),
             ("route", self.route.is_some()),
             ("tlsRoute", self.tls_route.is_some()),
+            ("portForward", self.port_forward.is_some()),
         ];
         all.into_iter().filter_map(|(way, is_set)| is_set.then_some(way)).collect()
     }
@@ -153,6 +164,12 @@ impl ListenerExpose {
             return Some(of("route", &one.host, one.port, &one.bootstrap));
         }
         self.tls_route.as_ref().map(|one| of("tlsRoute", &one.host, one.port, &one.bootstrap))
+    }
+
+    /// Returns the port that the first broker advertises, if each broker has the next one.
+    pub(crate) fn first_port(&self) -> Option<u32> {
+        let forwarded = self.port_forward.as_ref().map(|ports| ports.first.0);
+        self.node_port.as_ref().map(|ports| ports.first.0).or(forwarded)
     }
 
     /// True if clients say in TLS which broker they want. One port then leads to all brokers.
@@ -205,6 +222,21 @@ pub struct Advertise {
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct HostIp {}
+
+/// Consecutive ports of `localhost`, one for each broker.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct BrokerPortForwards {
+    /// Local port of the first broker. The ports follow the ids: 19090, 19091, 19092. Give each platform its own, so that
+    /// no client reaches the wrong one.
+    pub first: Port,
+}
+
+impl Default for BrokerPortForwards {
+    fn default() -> BrokerPortForwards {
+        BrokerPortForwards { first: Port(19090) }
+    }
+}
 
 /// A load balancer for each broker.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]

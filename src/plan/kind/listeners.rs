@@ -43,6 +43,7 @@ pub(in crate::plan) fn serves(old: &Listener, new: &Listener) -> bool {
         && (old.needs_certificate() || !new.needs_certificate())
         && hosts(old) == hosts(new)
         && node_ports(old) == node_ports(new)
+        && old.expose.first_port() == new.expose.first_port()
 }
 
 fn hosts(listener: &Listener) -> Option<(&str, u32)> {
@@ -55,7 +56,7 @@ fn node_ports(listener: &Listener) -> Option<(u32, &str)> {
 
 /// True if two listeners cannot exist together.
 fn clash(one: &Listener, other: &Listener) -> bool {
-    let first = |listener| node_ports(listener).map(|(first, _)| first);
+    let first = |listener: &Listener| listener.expose.first_port();
     one.port == other.port
         || first(one).is_some() && first(one) == first(other)
         || hosts(one).zip(hosts(other)).is_some_and(|(one, other)| one.0 == other.0)
@@ -147,11 +148,15 @@ fn add(draft: &mut Draft, retired: &[String]) -> Result<Vec<(String, String)>, F
         next.set(&below(&LISTENERS, &[&other, "port"]), port);
         about.push_str(&format!(" `{other}` on port {port}"));
         if listener.expose.node_port.is_some() {
-            let first = free.node_ports();
+            let first = free.first_port();
             let path = below(&LISTENERS, &[&other, "expose", "nodePort"]);
             next.set(&below(&path, &["first"]), first);
             next.put(&below(&path, &["bootstrap"]), None);
             about.push_str(&format!(", with node ports from {first} on,"));
+        } else if listener.is_forwarded() {
+            let first = free.first_port();
+            next.set(&below(&LISTENERS, &[&other, "expose", "portForward", "first"]), first);
+            about.push_str(&format!(", with local ports from {first} on,"));
         }
         about.push_str(&format!(" is temporary, and has the settings that `{name}` gets."));
         temporary.push((name.clone(), other));
@@ -256,7 +261,7 @@ fn replace(draft: &mut Draft, retired: &[String]) -> Result<(), Findings> {
 pub(super) struct Free {
     names: Vec<String>,
     ports: Vec<u32>,
-    node_ports: Vec<u32>,
+    first_ports: Vec<u32>,
 }
 
 impl Free {
@@ -267,7 +272,7 @@ impl Free {
         Free {
             names: listeners().map(|(name, _)| name.clone()).collect(),
             ports: listeners().map(|(_, listener)| listener.port.0).chain(others).collect(),
-            node_ports: listeners().filter_map(|(_, listener)| Some(node_ports(listener)?.0)).collect(),
+            first_ports: listeners().filter_map(|(_, listener)| listener.expose.first_port()).collect(),
         }
     }
 
@@ -286,14 +291,14 @@ impl Free {
     }
 
     /// Pools take their node ports by id, so the ranges are not known here. The render of the stage reports a clash.
-    fn node_ports(&mut self) -> u32 {
+    fn first_port(&mut self) -> u32 {
         let firsts = (30_050..32_700).step_by(NODE_PORTS as usize);
-        let distance = |first: &u32| self.node_ports.iter().map(|taken| taken.abs_diff(*first)).min();
+        let distance = |first: &u32| self.first_ports.iter().map(|taken| taken.abs_diff(*first)).min();
         let first = firsts
             .rev()
             .max_by_key(|first| distance(first).map(|distance| distance.min(5 * NODE_PORTS)))
             .unwrap_or_default();
-        self.node_ports.push(first);
+        self.first_ports.push(first);
         first
     }
 }

@@ -106,7 +106,10 @@ impl CheckedListener<'_> {
             self.error("terminated-tls", &["expose", "loadBalancer", "terminatesTls"], sentence, fix, findings);
         }
         let balancer = listener.expose.load_balancer.as_ref();
-        if listener.expose.ways().is_empty() || balancer.is_some_and(|balancer| !balancer.source_ranges.is_empty()) {
+        if listener.expose.ways().is_empty()
+            || listener.is_forwarded()
+            || balancer.is_some_and(|balancer| !balancer.source_ranges.is_empty())
+        {
             return;
         }
         let needs_certificate = listener.tls.as_ref().is_some_and(|tls| tls.client_auth == ClientAuth::Required)

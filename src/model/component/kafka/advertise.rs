@@ -5,7 +5,7 @@ use super::Kafka;
 use super::settings::Broker;
 use super::shared::has_controllers;
 use crate::model::component::derived::listener_check::check_listener_name;
-use crate::model::part::listener::{BrokerNodePorts, Listener};
+use crate::model::part::listener::Listener;
 use crate::model::resolved::{Context, NamedPort, Pool};
 use crate::values::nearest;
 
@@ -84,9 +84,9 @@ impl<'a> Listeners<'a> {
         self.all.iter().map(|(name, listener)| (name.as_str(), name.to_uppercase(), listener))
     }
 
-    /// Returns the container ports that are the same for all brokers.
+    /// Returns the container ports that are the same for all brokers, and that other pods can reach.
     pub fn ports(&self) -> Vec<NamedPort> {
-        let all = self.all.iter().filter(|(_, listener)| !self.has_own_ports(listener));
+        let all = self.all.iter().filter(|(_, listener)| !self.has_own_ports(listener) && !listener.is_forwarded());
         all.map(|(name, listener)| NamedPort::new(name, listener.port.0)).collect()
     }
 
@@ -95,20 +95,21 @@ impl<'a> Listeners<'a> {
         self.keeps_chart && listener.expose.node_port.is_some()
     }
 
-    /// Returns the node port of the broker with this id. It follows the id, so that no pool changes the ports of another one.
-    pub fn node_port(&self, ports: &BrokerNodePorts, id: u32) -> i64 {
-        i64::from(ports.first.0) + i64::from(id) - i64::from(self.own.node_ids.first.0)
+    /// Returns one of the consecutive ports from `first` on. It follows the id, so that no pool changes the ports of another one.
+    pub fn port_of(&self, first: u32, id: u32) -> i64 {
+        i64::from(first) + i64::from(id) - i64::from(self.own.node_ids.first.0)
     }
 
-    /// Returns the node port of any broker in a pool, for the start script.
-    fn any_node_port(&self, ports: &BrokerNodePorts, pool: &Pool) -> String {
-        format!("{{{}+ordinal}}", self.node_port(ports, pool.ids.start))
+    /// Returns that port for any broker in a pool, for the start script.
+    fn port_in(&self, first: u32, pool: &Pool) -> String {
+        format!("{{{}+ordinal}}", self.port_of(first, pool.ids.start))
     }
 
     /// Returns the brokers' part of the property `listeners`, and true if the start script has to fill in ports.
     pub fn bound(&self, pool: &Pool) -> (String, bool) {
         let address = |(_, name, listener): (_, String, &Listener)| match &listener.expose.node_port {
-            Some(ports) if self.has_own_ports(listener) => format!("{name}://:{}", self.any_node_port(ports, pool)),
+            Some(ports) if self.has_own_ports(listener) => format!("{name}://:{}", self.port_in(ports.first.0, pool)),
+            _ if listener.is_forwarded() => format!("{name}://127.0.0.1:{}", listener.port.0),
             _ => format!("{name}://:{}", listener.port.0),
         };
         let differs = self.all.values().any(|listener| self.has_own_ports(listener));
@@ -131,17 +132,19 @@ impl<'a> Listeners<'a> {
     /// Returns what a broker advertises on one listener. `broker` holds the settings of a single broker, if it has its
     /// own.
     pub fn advertised(&self, pool: &Pool, (key, listener): (&str, &Listener), broker: Option<&Broker>) -> Advertised {
-        let mut advertised = match (&listener.expose.node_port, listener.expose.hosts(listener.port)) {
-            (Some(node_port), _) => Advertised {
-                host: match node_port.advertise.host.as_str() {
-                    "" => "{hostIP}".to_string(),
-                    host => host.to_string(),
-                },
-                port: self.any_node_port(node_port, pool),
-            },
-            (None, Some(hosts)) => Advertised { host: hosts.host.to_string(), port: hosts.port.0.to_string() },
-            (None, None) => Advertised { host: format!("{{pod}}.{}", pool.domain), port: listener.port.0.to_string() },
+        let hosts = listener.expose.hosts(listener.port);
+        let host = match (&listener.expose.node_port, &hosts) {
+            (Some(node_port), _) if node_port.advertise.host.is_empty() => "{hostIP}".to_owned(),
+            (Some(node_port), _) => node_port.advertise.host.clone(),
+            (None, Some(hosts)) => hosts.host.to_owned(),
+            (None, None) if listener.is_forwarded() => "localhost".to_owned(),
+            (None, None) => format!("{{pod}}.{}", pool.domain),
         };
+        let port = match listener.expose.first_port() {
+            Some(first) => self.port_in(first, pool),
+            None => hosts.map_or(listener.port, |hosts| hosts.port).0.to_string(),
+        };
+        let mut advertised = Advertised { host, port };
         if let Some(own) = broker.and_then(|broker| broker.advertise.get(key)) {
             if !own.host.is_empty() {
                 advertised.host = own.host.clone();

@@ -2,6 +2,7 @@
 
 mod advertise;
 mod authorization;
+mod forwarding;
 mod gate;
 mod node_ports;
 mod nodes;

@@ -28,7 +28,7 @@ pub fn check_node_ports<'k>(
     let mut ranges = Vec::new();
     let cluster = &context.facts.cluster;
     for pool in cluster.pools_of(&COMPONENT).filter(|pool| pool.roles.is_broker && !pool.nodes.is_empty()) {
-        let [first, last] = [pool.ids.start, pool.ids.end - 1].map(|id| listeners.node_port(ports, id));
+        let [first, last] = [pool.ids.start, pool.ids.end - 1].map(|id| listeners.port_of(ports.first.0, id));
         let clash =
             (first..=last).find_map(|port| Some((port, taken.insert(port, key).filter(|other| *other != key)?)));
         if pool.name.is_none() && last > *ALLOWED.end() {

@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 use super::advertise::Listeners;
 use super::node_ports::check_node_ports;
 use super::passthrough::{self, Routed};
-use super::{COMPONENT, shared};
+use super::{COMPONENT, forwarding, shared};
 use crate::model::part::format::{host_mistake, is_host};
 use crate::model::part::listener::{BrokerHosts, Listener};
 use crate::model::resolved::{
@@ -20,6 +20,8 @@ const BROKER_SERVICE: &str = "service-broker.yaml";
 /// clients. `instances` are those of the pools; the first one gets what belongs to no single broker.
 pub fn expose(context: &Context, instances: &mut [Instance], listeners: &Listeners, findings: &mut Findings) {
     let mut node_ports = IndexMap::new();
+    forwarding::check(context, listeners, findings);
+    forwarding::annotate(context, instances, listeners);
     for (key, name, listener) in listeners.iter() {
         let path = ["kafka", "listeners", key, "expose"];
         let pools = context.facts.cluster.pools_of(&COMPONENT).enumerate().filter(|(_, pool)| pool.roles.is_broker);
@@ -40,7 +42,20 @@ pub fn expose(context: &Context, instances: &mut [Instance], listeners: &Listene
             }
             check_hosts(context, listener, &hosts, &path, findings);
         }
+        let mut ports = brokers.iter().filter_map(|(_, broker)| Some((broker.node.id, broker.consecutive_port()?)));
+        if listener.expose.node_port.is_none()
+            && let Some((id, port)) = ports.find(|(_, port)| !(1..=65535).contains(port))
+        {
+            let sentence = format!("broker {id} would advertise port {port}");
+            let fix = "take another first port, or ids closer to kafka.nodeIds.first: a broker's port follows its id";
+            context.error(findings, "bad-format", &path, sentence, fix);
+        }
         let Some(main) = instances.first_mut() else { return };
+        if listener.is_forwarded() {
+            let addresses = brokers.iter().map(|(_, broker)| broker.address());
+            main.endpoints.extend(addresses.map(|address| endpoint(Audience::Outside, address, &name, listener)));
+            continue;
+        }
         if ways.is_empty() {
             let own = brokers.iter().filter(|(_, broker)| broker.has_own_host());
             let own: Vec<String> = own.map(|(_, broker)| broker.address()).collect();
@@ -210,7 +225,12 @@ struct ExposedBroker<'a> {
 
 impl ExposedBroker<'_> {
     fn node_port(&self) -> Option<i64> {
-        Some(self.listeners.node_port(self.listener.expose.node_port.as_ref()?, self.node.id))
+        self.consecutive_port().filter(|_| self.listener.expose.node_port.is_some())
+    }
+
+    /// The port for clients, if each broker has another one.
+    fn consecutive_port(&self) -> Option<i64> {
+        Some(self.listeners.port_of(self.listener.expose.first_port()?, self.node.id))
     }
 
     /// The port on which only this broker listens, if each has another one.
@@ -274,7 +294,7 @@ impl ExposedBroker<'_> {
         let advertised = self.listeners.advertised(pool, (self.key, listener), broker);
         let host_ip = format!("<node of {}-{}>", pool.stateful_set, node.ordinal);
         let host = self.filled(&advertised.host).replace("{hostIP}", &host_ip);
-        let port = self.node_port().filter(|_| advertised.port.starts_with('{'));
+        let port = self.consecutive_port().filter(|_| advertised.port.starts_with('{'));
         let port = port.map_or(advertised.port, |port| port.to_string());
         format!("{host}:{port}")
     }

@@ -303,7 +303,7 @@ pub fn login_clients(context: &Context, scope: &Scope, secrets: &mut SecretFiles
         .extend(component_logins(context).iter().map(|(_, mechanism, _)| *mechanism).filter(|_| scope.team.is_none()));
     let mut client = |mechanism| {
         let mut listeners = context.values.kafka.listeners.values();
-        let listener = listeners.find(|listener| listener.takes(mechanism))?;
+        let listener = listeners.find(|listener| listener.takes(mechanism) && !listener.is_forwarded())?;
         let address = |host: &str| Some(format!("{}:{}", host.rsplit_once(':')?.0, listener.port.0));
         let bootstrap: Vec<String> = brokers.bootstrap.split(',').filter_map(address).collect();
         let mut properties = Properties::default();
