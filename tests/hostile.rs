@@ -451,11 +451,15 @@ fn around(field: &Field) -> Value {
         if path.ends_with("loadBalancer.bootstrap") {
             at(&mut value, &[&parent(1)[..], &["annotations"]].concat(), json!({"dns": "{host}"}));
         }
-        if let Some(way) = ["ingress", "route", "tlsRoute"].into_iter().find(|way| contains(&format!("expose.{way}.")))
+        if let Some(way) =
+            ["ingress", "route", "tlsRoute", "clusterIP"].into_iter().find(|way| contains(&format!("expose.{way}.")))
         {
             let mut own = json!({"host": "b{id}.example.com"});
             if way == "tlsRoute" {
                 own["gateway"] = json!({"name": "x"});
+            }
+            if path.ends_with("clusterIP.bootstrap") {
+                own["annotations"] = json!({"dns": "{host}"});
             }
             let listener = json!({"port": 9199, "tls": {"secret": "x"}, "expose": {way: own}});
             at(&mut value, &["kafka", "listeners", NAME], listener);
@@ -775,6 +779,7 @@ fn is_meant(path: &str, word: &str) -> bool {
             "ingress.bootstrap",
             "route.bootstrap",
             "tlsRoute.bootstrap",
+            "clusterIP.bootstrap",
             "repository",
             "tag",
             "digest",

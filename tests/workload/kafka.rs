@@ -313,6 +313,16 @@ fn passthrough() -> Vec<Case> {
             },
         ),
         refused("local ports beyond the last", exposed(json!({ "portForward": { "first": 65535 } })), "bad-format"),
+        case("clusterIP.host", way("clusterIP", json!({ "port": 443 })), move |i| {
+            has_services(i) && i.get("Ingress", "-own").is_null()
+        }),
+        case("clusterIP.first", exposed(json!({ "clusterIP": { "host": "all.own", "first": 9100 } })), |i| {
+            has(Some(&advertised(i, "pod.properties")), "OWN://all.own:{9100+ordinal}")
+                && i.get("Service", "-own-2")["spec"]["ports"]
+                    == json!([{ "name": "own", "port": 9777, "protocol": "TCP", "targetPort": "own" }])
+        }),
+        case("clusterIP.annotations", way("clusterIP", own()), move |i| annotated(i.get("Service", "-own-1"))),
+        refused("one address of a router", way("clusterIP", json!({ "host": "all.own" })), "shared-address"),
         refused("no gateway", way("tlsRoute", json!({})), "bad-reference"),
         refused("a host that TLS cannot name", way("route", json!({ "host": "B{id}.own" })), "bad-host"),
         refused("a bootstrap host for one broker", way("route", json!({ "bootstrap": "b{id}.own" })), "bad-host"),

@@ -116,6 +116,12 @@ fn outside(c: &mut Conversion, listener: &Hit, configuration: &Hit, templates: &
         Some("loadbalancer") => "loadBalancer",
         Some("ingress") => "ingress",
         Some("route") => "route",
+        Some("cluster-ip") => {
+            return c.open(
+                &kind,
+                "the listener is internal now; set `expose.clusterIP`, and lead your router to the new Services",
+            );
+        }
         Some(_) => {
             return c.open(&kind, "the listener is internal now; `expose` has the ways to reach it from outside");
         }

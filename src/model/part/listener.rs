@@ -20,7 +20,7 @@ pub struct Listener {
     /// Port of this listener in the pods. Each listener needs its own.
     pub port: Port,
     /// How clients outside the cluster reach this listener: `nodePort`, `loadBalancer`, `ingress`, `route`,
-    /// `tlsRoute` or `portForward`. Empty: only pods in the cluster can connect.
+    /// `tlsRoute`, `clusterIP` or `portForward`. Empty: only pods in the cluster can connect.
     pub expose: ListenerExpose,
     /// TLS settings. Unset: connections are not encrypted.
     pub tls: Option<ListenerTls>,
@@ -121,6 +121,9 @@ pub struct ListenerExpose {
     pub route: Option<BrokerRoutes>,
     /// A TLSRoute for each broker, from version 1.5 of the Gateway API on. The listener needs `tls`.
     pub tls_route: Option<BrokerTlsRoutes>,
+    /// A ClusterIP Service for each broker, behind a TCP router or proxy that you configure.
+    #[serde(rename = "clusterIP")]
+    pub cluster_ip: Option<BrokerServices>,
     /// A port on your own machine for each broker, which `cpgen forward` opens. No other pod can reach the listener.
     pub port_forward: Option<BrokerPortForwards>,
 }
@@ -146,6 +149,7 @@ impl ListenerExpose {
             ("ingress", self.ingress.is_some()),
             ("route", self.route.is_some()),
             ("tlsRoute", self.tls_route.is_some()),
+            ("clusterIP", self.cluster_ip.is_some()),
             ("portForward", self.port_forward.is_some()),
         ];
         all.into_iter().filter_map(|(way, is_set)| is_set.then_some(way)).collect()
@@ -156,6 +160,9 @@ impl ListenerExpose {
         let of = |way, host, port, bootstrap| BrokerHosts { way, host, port, bootstrap };
         if let Some(one) = &self.load_balancer {
             return Some(of("loadBalancer", one.host.as_str(), one.port.unwrap_or(listener), one.bootstrap.as_str()));
+        }
+        if let Some(services) = &self.cluster_ip {
+            return Some(of("clusterIP", &services.host, services.port.unwrap_or(listener), &services.bootstrap));
         }
         if let Some(one) = &self.ingress {
             return Some(of("ingress", &one.host, one.port, &one.bootstrap));
@@ -168,8 +175,9 @@ impl ListenerExpose {
 
     /// Returns the port that the first broker advertises, if each broker has the next one.
     pub(crate) fn first_port(&self) -> Option<u32> {
+        let routed = self.cluster_ip.as_ref().and_then(|services| services.first).map(|first| first.0);
         let forwarded = self.port_forward.as_ref().map(|ports| ports.first.0);
-        self.node_port.as_ref().map(|ports| ports.first.0).or(forwarded)
+        self.node_port.as_ref().map(|ports| ports.first.0).or(routed).or(forwarded)
     }
 
     /// True if clients say in TLS which broker they want. One port then leads to all brokers.
@@ -222,6 +230,25 @@ pub struct Advertise {
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct HostIp {}
+
+/// The addresses of a TCP router that leads to a Service for each broker.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct BrokerServices {
+    /// Host name that brokers advertise, such as `b{id}.example.com`, or one name for all with `first`. Required. `{id}`
+    /// stands for the broker id, `{ordinal}` for the number of the pod.
+    pub host: String,
+    /// Host name for one more Service, which leads to any broker. Empty: clients need the addresses of the brokers.
+    pub bootstrap: String,
+    /// Port of the router. Unset: the port of the listener, which the Services always have.
+    pub port: Option<Port>,
+    /// Port of the router for the first broker, if it tells brokers apart by port. The ports follow the ids, and `port` is
+    /// only for `bootstrap`.
+    pub first: Option<Port>,
+    /// Annotations of the Services. `{host}` stands for the host name, `{id}` for the broker id, `{ordinal}` for the
+    /// number of the pod.
+    pub annotations: IndexMap<String, String>,
+}
 
 /// Consecutive ports of `localhost`, one for each broker.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]

@@ -59,7 +59,7 @@ fn clash(one: &Listener, other: &Listener) -> bool {
     let first = |listener: &Listener| listener.expose.first_port();
     one.port == other.port
         || first(one).is_some() && first(one) == first(other)
-        || hosts(one).zip(hosts(other)).is_some_and(|(one, other)| one.0 == other.0)
+        || first(one) == first(other) && hosts(one).zip(hosts(other)).is_some_and(|(one, other)| one.0 == other.0)
 }
 
 pub(in crate::plan) fn stages(draft: &mut Draft) -> Result<(), Findings> {

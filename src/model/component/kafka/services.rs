@@ -171,8 +171,9 @@ fn bootstrap(
 
 /// Returns the annotations of Services for clients outside the cluster.
 fn annotations(listener: &Listener) -> Option<&IndexMap<String, String>> {
+    let of_routers = listener.expose.cluster_ip.as_ref().map(|services| &services.annotations);
     let of_balancers = listener.expose.load_balancer.as_ref().map(|balancer| &balancer.annotations);
-    listener.expose.node_port.as_ref().map(|node_port| &node_port.annotations).or(of_balancers)
+    listener.expose.node_port.as_ref().map(|node_port| &node_port.annotations).or(of_balancers).or(of_routers)
 }
 
 /// Returns the fields of a Service for clients outside the cluster. An Ingress or route leads to a Service that only
