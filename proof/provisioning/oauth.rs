@@ -14,8 +14,6 @@ use crate::real::build::{Line, conda, libraries, main_class};
 use crate::support::binary::{Run, finish};
 
 const KEYCLOAK: &str = "26.7.3";
-/// Debian's kcat has librdkafka 2.0.2, which cannot authenticate to Kafka 4 with SCRAM.
-const KCAT: &str = "kafkacat=1.7.1 librdkafka=2.13.2";
 
 /// Its clients are `robot`, `elsewhere`, whose tokens have another audience, and `late`, whose tokens last a second.
 const REALM: &str = include_str!("realm.json");
@@ -27,7 +25,7 @@ const EXPIRY: Duration = Duration::from_secs(35);
 const REFUSED: &str = r#"{"status":"invalid_token"}"#;
 
 pub fn printed_clients_log_in_and_bad_tokens_do_not() {
-    let kcat = install_kcat();
+    let kcat = conda::kcat().unwrap().display().to_string();
     let site = Site::with_names(&[
         "orders-kafka.secured.svc.cluster.local",
         "orders-kafka-0.orders-kafka-headless.secured.svc.cluster.local",
@@ -171,9 +169,4 @@ fn start_keycloak(site: &Site) -> Process {
     keycloak.says("Bootstrap completed");
     keycloak.says("Listening on");
     keycloak
-}
-
-/// Returns the path of conda-forge's kcat.
-fn install_kcat() -> String {
-    conda::programs("kcat", KCAT).unwrap().join("kcat").display().to_string()
 }

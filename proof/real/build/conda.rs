@@ -16,3 +16,8 @@ pub fn programs(name: &str, packages: &str) -> Result<PathBuf> {
     });
     Ok(folder.context("this test needs micromamba, and conda-forge")?.join("env/bin"))
 }
+
+/// Returns the path of kcat. Debian's has librdkafka 2.0.2, which cannot authenticate to Kafka 4 with SCRAM.
+pub fn kcat() -> Result<PathBuf> {
+    Ok(programs("kcat", "kafkacat=1.7.1 librdkafka=2.13.2")?.join("kcat"))
+}

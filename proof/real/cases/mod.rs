@@ -2,6 +2,7 @@
 
 mod admission;
 mod alerting;
+mod applications;
 mod applying;
 mod applying_model;
 mod backup;
@@ -143,6 +144,7 @@ pub const CASES: &[&[Case]] = &[
     gitops::CASES,
     scaling::CASES,
     strict::CASES,
+    applications::CASES,
     status::CASES,
     failover::CASES,
     backup::CASES,
@@ -195,6 +197,9 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
         build::go::build("prometheus-operator")?;
         build::go::source_of("prometheus-operator")?;
         build::go::build("prometheus")?;
+    }
+    if chosen.iter().any(|(case, _)| case.name.starts_with("applications::")) {
+        build::conda::kcat()?;
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("backup::") || case.name == "essentials::restore") {
         build::go::source_of("snapshots")?;
