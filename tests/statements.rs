@@ -66,3 +66,16 @@ fn text_and_checksum_stay_as_released() {
     assert_eq!(first["statement"], "create stream `x;``y` (é INT) WITH(a='b''  ;');");
     assert_eq!(first["checksum"], "f0b7671815dd5b1c");
 }
+
+#[test]
+fn a_removed_statement_is_a_risk_while_its_server_stays() {
+    let values = |sql: &str| format!("ksql: {{ queries: {{ inline: '{sql}' }} }}");
+    let both = values(&format!("{QUERY} CREATE STREAM c AS SELECT * FROM b;"));
+    for (new, removed) in [(values(QUERY).as_str(), 1), ("ksql: {}", 2), ("ksql: { enabled: false }", 0)] {
+        let folder = Folder::with(&[("old.yaml", &both), ("new.yaml", new)]);
+        let run = folder.run(&["diff", "old.yaml", "new.yaml"]);
+        assert_eq!((run.code, run.stdout.matches("service[changed-statement]").count()), (1, removed), "{}", run.stdout);
+        let addition = folder.run(&["plan", "change", "new.yaml", "old.yaml"]);
+        assert!(addition.code == 0 && !addition.stderr.contains("changed-statement"), "{}", addition.stderr);
+    }
+}

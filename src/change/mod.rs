@@ -42,7 +42,7 @@ pub fn assess(old: Vec<Object>, new: Vec<Object>, minor: Minor) -> (Diff, Findin
     risks.extend(permissions::risks(before(), entries("users")));
     let (refused, unchecked) = schemas::judge(after(), entries("schemas"));
     risks.extend(refused);
-    risks.extend(statements::risks(entries("statements")));
+    risks.extend(statements::risks(after(), entries("statements")));
     // Like a Job, the watcher gets a new pod for each change of topics or users. It serves no client.
     let watchers: Vec<_> = after().filter(|object| is_watcher(object)).map(|object| object.id.clone()).collect();
     diff.restarts.retain(|restart| !watchers.contains(&restart.workload));
