@@ -23,6 +23,7 @@ mod growth;
 mod hostile;
 mod import;
 mod init;
+mod inner_clients;
 mod jars;
 mod lint;
 mod manifests;

@@ -74,7 +74,12 @@ fn a_removed_statement_is_a_risk_while_its_server_stays() {
     for (new, removed) in [(values(QUERY).as_str(), 1), ("ksql: {}", 2), ("ksql: { enabled: false }", 0)] {
         let folder = Folder::with(&[("old.yaml", &both), ("new.yaml", new)]);
         let run = folder.run(&["diff", "old.yaml", "new.yaml"]);
-        assert_eq!((run.code, run.stdout.matches("service[changed-statement]").count()), (1, removed), "{}", run.stdout);
+        assert_eq!(
+            (run.code, run.stdout.matches("service[changed-statement]").count()),
+            (1, removed),
+            "{}",
+            run.stdout
+        );
         let addition = folder.run(&["plan", "change", "new.yaml", "old.yaml"]);
         assert!(addition.code == 0 && !addition.stderr.contains("changed-statement"), "{}", addition.stderr);
     }

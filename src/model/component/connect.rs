@@ -22,7 +22,7 @@ use crate::model::part::settings::component;
 use crate::model::part::workload::{Autoscaling, Workload};
 use crate::model::resolved::{
     Context, Files, Handler, HttpSecurity, Instance, InstancePlan, Java, Kafka, NamedPort, Properties,
-    connector_secrets, env_from_field,
+    connector_secrets, env_from_field, keep_jmx,
 };
 
 component! {
@@ -267,5 +267,6 @@ fn properties(context: &Context, plan: &InstancePlan, group: &str, kafka: &Kafka
         registry.properties(&format!("{converter}."), &mut properties);
     }
     properties.overlay(&plan.workload.config);
+    keep_jmx(&context.version(&plan.workload.version), COMPONENT.client_prefixes, &mut properties);
     properties
 }

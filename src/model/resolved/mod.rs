@@ -72,6 +72,7 @@ pub use properties::Properties;
 pub use secret_files::SecretFiles;
 pub use security::{Identity, Security, Tls, check_mechanisms};
 pub use service::{expose, fields as service_fields, port as service_port};
+pub(crate) use telemetry::{keep_jmx, with_jmx};
 pub use telemetry::{telemetry, telemetry_secrets};
 pub(crate) use topics::{SELF_BALANCING, TIERED_STORAGE, check_tiered, enable_migration, has_tiered_storage};
 pub use topics::{default_min_isr, default_replicas, enterprise, replication, topic_defaults};

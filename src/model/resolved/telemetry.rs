@@ -1,5 +1,6 @@
 use super::{Context, Properties};
 use crate::model::part::secret::SecretKey;
+use crate::model::part::version::PlatformVersion;
 
 /// Sets the metric reporters for Control Center: to the Prometheus of the next generation, or to the topic of 7.x. Only
 /// enterprise images contain them.
@@ -40,6 +41,22 @@ pub fn telemetry_secrets(context: &Context) -> Vec<(String, SecretKey)> {
     let kafka = context.facts.kafka.as_ref().filter(|_| context.facts.metrics_reporter);
     // The reporter works for Control Center.
     kafka.map(|kafka| kafka.security.of("control-center").secrets(&[REPORTER])).unwrap_or_default()
+}
+
+/// Adds JMX to the reporters that the user has listed for a server or its clients: probes, hooks and alerts read it.
+pub(crate) fn keep_jmx(version: &PlatformVersion, prefixes: &[&str], properties: &mut Properties) {
+    for prefix in prefixes.iter().filter(|_| version.minor() >= (8, 0)) {
+        let property = format!("{prefix}metric.reporters");
+        if let Some(reporters) = properties.get(&property).filter(|listed| !listed.contains(JMX)).map(with_jmx) {
+            properties.set(&property, reporters);
+        }
+    }
+}
+
+/// Returns a list of reporters with that of JMX at its end.
+pub(crate) fn with_jmx(reporters: &str) -> String {
+    let others = reporters.split(',').map(str::trim).filter(|class| !["", JMX].contains(class));
+    others.chain([JMX]).collect::<Vec<_>>().join(",")
 }
 
 /// The prefix of the properties of the 7.x reporter.

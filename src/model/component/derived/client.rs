@@ -10,6 +10,9 @@ use crate::model::resolved::{Context, Files, Instance, InstancePlan, Kafka, brok
 /// The default of Schema Registry's `kafkastore.topic`.
 pub const SCHEMAS_TOPIC: &str = "_schemas";
 
+/// The rule for a client inside a server that lacks what its peer asks for.
+pub const UNWIRED_CLIENT: &str = "unwired-client";
+
 /// Returns the Kafka cluster that a component needs. Reports an error if there is none.
 pub fn client_kafka<'a>(context: &'a Context, section: &[&str], findings: &mut Findings) -> Option<&'a Kafka> {
     if context.facts.kafka.is_none() {

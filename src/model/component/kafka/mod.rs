@@ -14,6 +14,7 @@ mod security;
 mod services;
 mod settings;
 mod shared;
+mod tiering;
 
 pub use pool::PoolSettings;
 pub(crate) use pool::{INHERITED, pools};
@@ -79,6 +80,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     for pool in context.facts.cluster.pools_of(&COMPONENT) {
         let mut found = Findings::default();
         instances.push(Nodes::new(context, &listeners, pool).instance(&mut found));
+        tiering::check(context, pool, &mut found);
         // What a pool inherits has been reported for `kafka` itself.
         for finding in found {
             if known.insert((finding.rule, finding.sentence.clone())) || pool.name.is_none() {

@@ -8,7 +8,7 @@ use super::{COMPONENT, security};
 use crate::model::component::derived::instead;
 use crate::model::component::derived::oauth;
 use crate::model::resolved::{
-    Authorizer, Context, ControllerRole, Facts, Files, Properties, authorize, check_config, enable_migration,
+    Authorizer, Context, ControllerRole, Facts, Files, Properties, authorize, check_config, enable_migration, keep_jmx,
     replication, telemetry, topic_defaults,
 };
 
@@ -64,6 +64,7 @@ pub fn server(nodes: &Nodes) -> Properties {
     let authorizer = if metadata.is_in_zookeeper() { Authorizer::Zookeeper } else { Authorizer::Kraft };
     authorize(context, authorizer, if pool.roles.is_controller { kraft.implied_users() } else { &[] }, &mut properties);
     properties.overlay(&pool.workload.config);
+    keep_jmx(&context.version(&pool.workload.version), &[""], &mut properties);
     properties
 }
 
@@ -104,6 +105,7 @@ pub fn overrides(nodes: &Nodes, config: &mut Files) {
     for (id, broker) in nodes.context.values.kafka.brokers.iter().filter(|(id, _)| is_in_pool(id)) {
         let mut properties = Properties::default();
         properties.overlay(&broker.config);
+        keep_jmx(&nodes.context.version(&nodes.pool.workload.version), &[""], &mut properties);
         // Not in `pod.properties`: the start script would replace `{id}` in the name of a rack.
         if !broker.rack.is_empty() {
             properties.set("broker.rack", &broker.rack);

@@ -30,7 +30,7 @@ use crate::model::part::workload::{NetworkPolicySettings, PodManagement, Rollout
 use crate::model::resolved::{
     AUTHORIZED, Audience, Authorizer, CONTROLLER_CLIENTS, Context, ControllerRole, Controllers, Endpoint, Files,
     Handler, Instance, InstancePlan, Java, NamedPort, Pool, Properties, Roles, STATEFUL_SET, authorize,
-    enable_migration, enterprise, env, kept, probe, telemetry, telemetry_secrets, topic_defaults,
+    enable_migration, enterprise, env, keep_jmx, kept, probe, telemetry, telemetry_secrets, topic_defaults,
 };
 use crate::model::section::Metadata;
 use crate::model::values::Values;
@@ -331,5 +331,6 @@ fn properties(context: &Context, controllers: &Controllers, pool: &Pool, role: &
     authorize(context, Authorizer::Kraft, own.implied_users(), &mut properties);
     inherited::properties(context, &mut properties);
     properties.overlay(&pool.workload.config);
+    keep_jmx(&context.version(&pool.workload.version), &[""], &mut properties);
     properties
 }

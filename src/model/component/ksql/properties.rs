@@ -2,7 +2,7 @@ use serde_json::json;
 
 use super::{COMPONENT, Ksql, Mode, PORT};
 use crate::model::component::derived::PLUGINS;
-use crate::model::resolved::{Context, HttpSecurity, Instance, Kafka, Properties};
+use crate::model::resolved::{Context, HttpSecurity, Instance, Kafka, Properties, with_jmx};
 
 /// The prefix of the properties for Schema Registry.
 pub(super) const REGISTRY: &str = "ksql.schema.registry.";
@@ -45,10 +45,8 @@ pub fn server(context: &Context, own: &Ksql, service: &str, kafka: &Kafka) -> Pr
         .set("confluent.support.metrics.enable", false);
     // ksqlDB sets reporters for its queries, and Kafka 4 no longer adds JMX to them: there would be no consumer lag.
     if context.version(&own.version).minor() >= (8, 0) {
-        const JMX: &str = "org.apache.kafka.common.metrics.JmxReporter";
-        let inherited = own.config.get("metric.reporters").map_or("", String::as_str).split(',').map(str::trim);
-        let reporters: Vec<&str> = inherited.filter(|class| !["", JMX].contains(class)).chain([JMX]).collect();
-        properties.set("ksql.streams.metric.reporters", reporters.join(","));
+        let inherited = own.config.get("metric.reporters").map_or("", String::as_str);
+        properties.set("ksql.streams.metric.reporters", with_jmx(inherited));
     }
     kafka.security.properties(COMPONENT.client_prefixes, &mut properties);
     if let Some(registry) = &context.facts.schema_registry {

@@ -83,6 +83,7 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
             continue;
         }
         super::mirrors::check(context, &path, connector, findings);
+        super::converters::check(context, &path, connector, findings);
         super::classes::check(context, &path, connector, findings);
         if !connector.config.contains_key("connector.class") {
             let fix = "add `connector.class` to its `config`: `GET /connector-plugins` of Connect lists the plugins";

@@ -4,6 +4,7 @@
 mod acls;
 mod classes;
 mod connectors;
+mod converters;
 mod grants;
 mod index;
 mod job;

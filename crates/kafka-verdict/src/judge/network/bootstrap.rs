@@ -138,22 +138,31 @@ fn of_connectors<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     const PROTOCOL: &str = "security.protocol";
     let own =
         process.get(PROTOCOL).filter(|own| !own.eq_ignore_ascii_case("PLAINTEXT") && !own.contains(['{', '$']))?;
-    let names = ["producer.security.protocol", "consumer.security.protocol"];
-    // A Compose file is often made for one connector.
-    let missing = names.iter().filter(|name| process.get(name).is_none()).count();
-    let is_wrong = process.program == Program::Connect
-        && process.is_complete
-        && if process.is_in_cluster() { missing > 0 } else { missing == 2 };
-    is_wrong.then(|| {
-        let which = match names.map(|name| process.get(name).is_some()) {
-            [true, _] => "sink connectors",
-            [_, true] => "source connectors",
-            _ => "connectors",
-        };
-        let sentence = format!("the worker connects with {own}, and its {which} with PLAINTEXT");
-        let fix = "repeat the settings for TLS and SASL with `producer.` and with `consumer.` before their names";
-        process.harms("connector-login", PROTOCOL, sentence, fix)
-    })
+    // Returns how a client connects if that is less than the worker needs.
+    let shortfall = |client: &str| {
+        let get = |property: &str| process.get(&format!("{client}.{property}"));
+        let Some(protocol) = get(PROTOCOL) else { return Some("with PLAINTEXT".to_owned()) };
+        if !own.starts_with("SASL") || is_unknown(protocol) || get("bootstrap.servers").is_some() {
+            return None;
+        }
+        if !protocol.to_uppercase().starts_with("SASL") {
+            return Some(format!("with {}", quoted(protocol)));
+        }
+        // The credentials themselves may come from each connector.
+        let needs_mechanism = process.get("sasl.mechanism").is_some_and(|mechanism| mechanism != "GSSAPI");
+        (needs_mechanism && get("sasl.mechanism").is_none()).then(|| "without its `sasl.mechanism`".to_owned())
+    };
+    let (which, how) = match ["producer", "consumer"].map(shortfall) {
+        _ if process.program != Program::Connect || !process.is_complete => return None,
+        [Some(how), Some(_)] => ("connectors", how),
+        // A Compose file is often made for one connector.
+        [Some(how), None] if process.is_in_cluster() => ("source connectors", how),
+        [None, Some(how)] if process.is_in_cluster() => ("sink connectors", how),
+        _ => return None,
+    };
+    let sentence = format!("the worker connects with {own}, and its {which} {how}");
+    let fix = "repeat the settings for TLS and SASL with `producer.` and with `consumer.` before their names";
+    Some(process.harms("connector-login", PROTOCOL, sentence, fix))
 }
 
 /// Some connectors have clients of their own, which get nothing from the worker.
