@@ -29,7 +29,7 @@ controller: { controllerOnly: true, replicaCount: 5, persistence: { size: 2Gi } 
 broker:
   replicaCount: 4
   persistence: { size: 60Gi, storageClass: fast }
-  extraEnvVars: [{ name: KAFKA_CFG_NUM_PARTITIONS, value: '6' }]
+  extraConfig: num.partitions=6
 listeners: { client: { protocol: SASL_SSL }, interbroker: { protocol: SSL }, external: { protocol: SSL } }
 sasl: { enabledMechanisms: SCRAM-SHA-512, client: { users: [miller], passwords: [hunter2] } }
 extraConfig: |

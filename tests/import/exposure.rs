@@ -41,6 +41,9 @@ fn strimzi_listeners_keep_their_limits_or_stay_inside() {
     stays_private(&import(&brokers(3), ""));
     stays_private(&import(&format!("{}, bootstrap: {{ annotations: {PRIVATE} }}", brokers(3)), ""));
     stays_private(&import("", &format!("template: {{ perPodService: {{ metadata: {{ annotations: {PRIVATE} }} }} }}")));
+    import(&brokers(3), "").is_settled("annotations");
+    assert_eq!(balancers(&import("createBootstrapService: false, bootstrap: { host: all.example.com }", "")).len(), 3);
+    is_not_exposed(&import("brokers: [{ broker: 0, loadBalancerIP: 10.0.0.5 }]", ""));
     is_not_exposed(&import(&brokers(1), ""));
     is_not_exposed(&import(&format!("bootstrap: {{ annotations: {PRIVATE} }}"), ""));
     is_not_exposed(&import("", "template: { perPodService: { metadata: { labels: { pool: private } } } }"));
@@ -70,4 +73,26 @@ fn cfk_services_keep_their_limits_or_stay_inside() {
     };
     stays_private(&import(&format!("annotations: {PRIVATE}")));
     is_not_exposed(&import("labels: { pool: private }"));
+}
+
+#[test]
+fn static_routing_of_cfk_gets_no_ingress() {
+    let access = "type: staticForHostBasedRouting, staticForHostBasedRouting: { domain: example.com, port: 443 }";
+    let spec = format!("replicas: 3, listeners: {{ external: {{ externalAccess: {{ {access} }} }} }}");
+    let new = New::of("cfk", &of_cfk("Kafka", "name: kafka", &spec), &[]);
+    let routed = serde_json::json!({ "clusterIP": { "host": "kafka-{id}.example.com", "port": 443 } });
+    assert_eq!(new.values["kafka"]["listeners"]["external"]["expose"], routed);
+}
+
+#[test]
+fn the_peers_of_one_listener_do_not_reach_another() {
+    let listener = |port: u32, peers: &str| {
+        format!("{{ name: l{port}, port: {port}, type: internal, networkPolicyPeers: [{peers}] }}")
+    };
+    let (near, all) = ("{ podSelector: { matchLabels: { app: shop } } }", "{ namespaceSelector: {} }");
+    for (second, admitted) in [(format!("{all}, {near}"), 1), (all.to_owned(), 0)] {
+        let listeners = [listener(9092, near), listener(9094, &second), listener(9095, &second)].join(", ");
+        let new = New::of("strimzi", &strimzi(&format!("listeners: [{listeners}]")), &[]);
+        assert_eq!(new.values["kafka"]["networkPolicy"]["from"].as_array().unwrap().len(), admitted);
+    }
 }

@@ -137,6 +137,8 @@ fn topics_that_cfk_sends_elsewhere_are_left_out() {
         assert_eq!(new.values["topics"], Value::Null, "{metadata} {spec}");
         new.is_open("KafkaTopic/a", "not imported");
     }
+    import("namespace: shop", "kafkaRestClassRef: { name: cloud }", "")
+        .is_open("KafkaTopic/a", "KafkaRestClass is not");
 }
 
 #[test]
@@ -165,4 +167,47 @@ fn properties_that_bitnami_ignores_are_left_out() {
         assert_ne!(new.values["kafka"]["config"]["num.partitions"], json!("7"), "{values}");
         new.is_open("extraConfig", reason);
     }
+}
+
+#[test]
+fn variables_of_bitnami_count_only_without_a_mounted_file() {
+    let variable = "extraEnvVars: [{ name: KAFKA_CFG_LOG_RETENTION_MS, value: '1000' }]";
+    let import = |chart, values: &str| New::of("bitnami", values, &["--chart-version", chart]);
+    assert_eq!(import("20.0.0", variable).values["kafka"]["config"]["log.retention.ms"], "1000");
+    for new in [
+        import("26.0.0", variable),
+        import("26.0.0", &format!("controller: {{ {variable} }}")),
+        import("20.0.0", &format!("{variable}\nlogRetentionHours: 1\nconfig: num.partitions=2")),
+    ] {
+        assert!(!new.values.to_string().contains("log.retention"), "{}", new.values);
+        new.is_open("extraEnvVars[0]", "mounts server.properties");
+    }
+    New::of("bitnami", &super::platform::source("bitnami-live"), &[]).is_open("env[1]", "running broker");
+}
+
+#[test]
+fn another_authorizer_does_not_become_one_that_allows_everything() {
+    const ALLOWS: &str = "allow.everyone.if.no.acl.found";
+    let simple = strimzi(&format!("config: {{ {ALLOWS}: true }}"));
+    assert_eq!(New::of("strimzi", &simple, &[]).values["kafka"]["authorization"]["allowIfNoAcl"], true);
+    let rbac = format!("replicas: 3, authorization: {{ type: rbac }}, configOverrides: {{ server: [{ALLOWS}=true] }}");
+    for (importer, text) in [
+        ("strimzi", simple.replace("simple", "opa")),
+        ("cfk", of_cfk("Kafka", "name: kafka", &rbac)),
+        ("bitnami", format!("extraConfig: |\n  authorizer.class.name=com.example.Rules\n  {ALLOWS}=true\n")),
+    ] {
+        let new = New::of(importer, &text, &[]);
+        assert_eq!(new.values["kafka"]["authorization"]["allowIfNoAcl"], Value::Null, "{importer}");
+        new.is_open("acl.found\"", "everything to everybody");
+    }
+}
+
+#[test]
+fn users_of_strimzi_gain_no_rights() {
+    let new = New::of("strimzi", &strimzi("").replace("simple", "simple, superUsers: ['User:admin', owner]"), &[]);
+    assert_eq!(new.values["kafka"]["authorization"]["superUsers"], json!(["CN=k-cp-kafka", "owner"]));
+    new.is_open("superUsers", "matches nobody");
+    let denial = "[All] }, { type: deny, host: '${OFFICE}', resource: { type: topic, name: a }, operations: [Read] }";
+    let user = of_strimzi("KafkaUser", MEMBER, &ALL_RIGHTS.replace("[All] }", denial));
+    assert_eq!(New::of("strimzi", &(strimzi("") + &user), &[]).values["users"]["CN=a"]["acls"], Value::Null);
 }

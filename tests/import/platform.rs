@@ -85,6 +85,13 @@ impl New {
         assert!(self.lines().any(is_it), "{end} is not open with `{words}`: {:#}", self.report);
     }
 
+    /// Asserts that no key with these words needs manual work.
+    #[track_caller]
+    pub fn is_settled(&self, words: &str) {
+        let open = self.lines().find(|line| line["fate"] == "open" && line["key"].as_str().unwrap().contains(words));
+        assert_eq!(open, None);
+    }
+
     /// Returns the `spec` of a StatefulSet or a Deployment.
     pub fn workload(&self, name: &str) -> &Value {
         let is_it = |one: &&Value| one["metadata"]["name"] == name && one["spec"]["template"].is_object();

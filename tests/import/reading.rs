@@ -49,3 +49,36 @@ fn pods_of_cp_helm_charts_keep_passwords_out_of_the_values() {
     assert_eq!(run.code, 0, "{}", run.stderr);
     assert_ne!(documents(&run.stdout)[0]["kafka"]["env"]["STORE_PASSWORD"]["valueFrom"], Value::Null);
 }
+
+#[test]
+fn switches_mean_what_kubectl_and_helm_make_of_them() {
+    let new = New::of("strimzi", &strimzi("config: { delete.topic.enable: no }"), &[]);
+    new.runs_with("k-cp-kafka", &["delete.topic.enable=false"]);
+    for (importer, nodes) in [("bitnami", "controller"), ("cp-helm-charts", "cp-kafka")] {
+        for (switch, is_off) in [("false", true), ("'false'", false)] {
+            let (_, run) =
+                run(importer, &format!("{nodes}: {{ persistence: {{ enabled: {switch} }} }}"), &["--release", "r"]);
+            let disks = documents(&run.stdout)[0]["kafka"]["storage"].to_string();
+            assert_eq!((disks.contains("ephemeral"), run.stderr.contains("keep their PVCs")), (is_off, !is_off));
+        }
+    }
+}
+
+#[test]
+fn a_copy_of_the_defaults_of_bitnami_needs_no_work() {
+    let values = "brokerRackAssignmentApiVersion: '2023-11-15'\nexternalZookeeper: { servers: [] }\n\
+                  externalAccess: { enabled: true, broker: { service: { type: LoadBalancer } } }\n";
+    let new = New::of("bitnami", values, &["--chart-version", "31.0.0"]);
+    ["brokerRack", "externalZookeeper", "externalAccess.broker"].iter().for_each(|key| new.is_settled(key));
+}
+
+#[test]
+fn cp_helm_charts_names_a_single_chart_and_a_missing_class() {
+    for (values, words) in [
+        ("replicaCount: 1\nimage: confluentinc/cp-schema-registry\n", "add --component"),
+        ("cp-kafka: { configurationOverrides: { metric.reporters: com.example.R } }", "has no class"),
+    ] {
+        let (_, run) = run("cp-helm-charts", values, &["--release", "r"]);
+        assert!(run.stderr.contains(words), "{}", run.stderr);
+    }
+}

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use kube_verdict::source::{Finding, Findings, Source, visible};
+use kube_verdict::source::{Finding, Findings, Severity, Source, visible};
 
 use super::{Failure, Output, exceptions, files, input};
 use crate::cli::{Cfk, CpHelmCharts, Import, Input, Printed};
@@ -152,10 +152,16 @@ fn check(text: &str, notes: &mut Vec<String>) -> Result<String, Failure> {
         Err(Failure::Findings(broken)) => Ok(mistakes(&broken.sorted())),
         Err(failure) => Err(failure),
         Ok(_) => {
-            notes.extend(warnings(found.sorted()));
+            let mut of_objects = platform::check(text, |_| ())?;
+            of_objects.retain(prevents_start);
+            notes.extend(warnings(found.sorted()).chain(warnings(of_objects)));
             Ok(String::new())
         }
     }
+}
+
+fn prevents_start(finding: &Finding) -> bool {
+    finding.severity == Severity::Error || ["missing-class", "foreign-image"].contains(&finding.rule)
 }
 
 fn mistakes(errors: &[Finding]) -> String {

@@ -130,7 +130,7 @@ fn read(paths: &[PathBuf]) -> Result<(Input, bool), Failure> {
 }
 
 /// Returns what `cpgen render` finds in the values. `load` adds the files that they name.
-fn check(text: &str, load: impl FnOnce(&mut Values)) -> Result<Vec<Finding>, Failure> {
+pub(super) fn check(text: &str, load: impl FnOnce(&mut Values)) -> Result<Vec<Finding>, Failure> {
     let mut findings = Findings::default();
     let tree = input::tree_of(&Source::new("imported values", text), &cli::Input::default(), &mut findings);
     let load = |values: &mut Values, _: &mut Findings| -> Result<(), Findings> {

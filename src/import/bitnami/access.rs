@@ -69,6 +69,9 @@ pub fn convert(c: &mut Conversion, values: &Hit, groups: &[&str]) {
     for (_, group) in access.entries().iter().filter(|(_, group)| service.key == group.part("service").key) {
         c.walk(&[&[row("forceExpose", To::Feature("controllers without brokers have no external listener"))]], group);
     }
+    if let Some(unused) = access.get("broker").filter(|_| groups == ["controller"]) {
+        c.leave(&unused, "there are no such nodes");
+    }
     c.walk(&[ACCESS], access);
 }
 
@@ -93,7 +96,6 @@ fn balancers(c: &mut Conversion, service: &Hit, mut limits: Limits) {
             c.set(&["port"], port.unwrap_or(9094), "");
             service.get(RANGES).iter().for_each(|ranges| c.map(ranges, "sourceRanges", ranges.words()));
             service.get(CLASS).iter().for_each(|class| c.map(class, "class", class.value()));
-            c.done(&service.part("annotations"));
         });
     }
 }

@@ -182,7 +182,16 @@ fn group(c: &mut Conversion, set: &Object, main: &Hit, objects: &[Object]) -> Re
     if appended::sets_rack(set, objects) {
         c.open(&set.hit.implied("brokerRackAwareness"), RACK);
     }
-    nodes::read_variables(c, main, "env", &mut settings);
+    let has_file = settings.value("listeners").is_some();
+    let mut variables = Settings::default();
+    nodes::read_variables(c, main, "env", &mut variables);
+    for (name, (value, hit)) in variables.0 {
+        // A command of the pod's own may apply them after all.
+        if has_file && name != "process.roles" && settings.value(&name) != Some(&value) {
+            c.open(&hit, format!("it is copied, but {}; compare it with a running broker", nodes::BESIDE_FILE));
+        }
+        settings.add(c, name, value, hit);
+    }
     if settings.value("listeners").is_none() {
         let sentence = format!("the listeners of `{}` are in a ConfigMap that is not in the input", excerpt(&set.name));
         let fix = "add it: `kubectl get statefulset,configmap,service -o yaml`";

@@ -67,6 +67,9 @@ pub fn arrange(
     }
 }
 
+/// Why a variable has no effect (`kafka_initialize` in the image's `libkafka.sh`).
+pub const BESIDE_FILE: &str = "the image takes no property from a variable when the chart mounts server.properties";
+
 /// Moves the variables of the list at `path` that the image turns into properties to `settings`.
 pub fn read_variables(c: &mut Conversion, parent: &Hit, path: &str, settings: &mut Settings) {
     for hit in parent.part(path).items() {

@@ -42,13 +42,15 @@ pub fn convert(release: Release, options: &Options, chart: Option<u32>) -> Conve
     }
     c.within(&["kafka"], |c| {
         let mut settings = Settings::default();
+        let has_file = is_new || values.first(&["config", "existingConfigmap"]).is_some();
         let declared = if is_new {
             listeners::of_new(c, &values, had_kraft, &mut settings)
         } else {
             old_properties(c, &values, &mut settings);
+            settings.ignore(c, nodes::BESIDE_FILE, |_| has_file);
             listeners::of_old(c, &values, &mut settings)
         };
-        read_properties(c, &values, &values, chart, &mut settings);
+        read_properties(c, &values, &values, chart, has_file, &mut settings);
         let groups = groups(c, &values, chart, is_new, had_kraft);
         let with_brokers: Vec<String> =
             groups.iter().filter(|group| group.is_broker).map(|group| group.hit.key.clone()).collect();
@@ -117,7 +119,7 @@ fn groups(c: &mut Conversion, values: &Hit, chart: Option<u32>, is_new: bool, ha
         let hit = values.part(key);
         if is_there {
             let mut settings = Settings::default();
-            read_properties(c, &hit, values, chart, &mut settings);
+            read_properties(c, &hit, values, chart, true, &mut settings);
             let is_controller = key == "controller";
             groups.push(Group { hit, is_broker: !(is_controller && is_apart && has_brokers), is_controller, settings });
         } else if !hit.entries().is_empty() {
@@ -127,8 +129,16 @@ fn groups(c: &mut Conversion, values: &Hit, chart: Option<u32>, is_new: bool, ha
     groups
 }
 
-/// Reads the properties of `parent`, which is a group of nodes or all `values`.
-fn read_properties(c: &mut Conversion, parent: &Hit, values: &Hit, chart: Option<u32>, settings: &mut Settings) {
+/// Reads the properties of `parent`, which is a group of nodes or all `values`. With `has_file`, the chart mounts
+/// `server.properties`.
+fn read_properties(
+    c: &mut Conversion,
+    parent: &Hit,
+    values: &Hit,
+    chart: Option<u32>,
+    has_file: bool,
+    settings: &mut Settings,
+) {
     let has = |key: &str| parent.get(key).or_else(|| values.get(key)).is_some();
     for key in ["config", "extraConfig", "extraConfigYaml", "overrideConfiguration"] {
         let Some(hit) = parent.get(key) else { continue };
@@ -142,7 +152,9 @@ fn read_properties(c: &mut Conversion, parent: &Hit, values: &Hit, chart: Option
             _ => settings.add_all(c, &hit),
         }
     }
-    nodes::read_variables(c, parent, "extraEnvVars", settings);
+    let mut variables = Settings::default();
+    nodes::read_variables(c, parent, "extraEnvVars", if has_file { &mut variables } else { settings });
+    variables.ignore(c, nodes::BESIDE_FILE, |_| true);
 }
 
 fn old_properties(c: &mut Conversion, values: &Hit, settings: &mut Settings) {

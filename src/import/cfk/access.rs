@@ -40,12 +40,10 @@ pub fn brokers(c: &mut Conversion, listener: &Hit, name: &str) {
     let Some((kind, hit)) = way(c, listener) else { return };
     match kind.as_str() {
         "loadBalancer" | "route" => by_host(c, &hit, &kind, ["b", name]),
+        // The operator leaves the Ingress to the user. One without the old class and annotations could be public.
         "staticForHostBasedRouting" => {
-            by_host(c, &hit, "ingress", [&format!("{name}-"), ""]);
-            c.open(
-                &hit.implied("Ingress"),
-                "cpgen renders the Ingress: give it your controller's class and annotations",
-            );
+            by_host(c, &hit, "clusterIP", [&format!("{name}-"), ""]);
+            c.open(&hit.implied("Ingress"), "lead your Ingress to the new Services, or replace `clusterIP` by `ingress` with its class and annotations");
         }
         "nodePort" => node_ports(c, &hit, "nodePortOffset"),
         _ => {
@@ -73,7 +71,6 @@ pub fn by_host(c: &mut Conversion, hit: &Hit, way: &str, defaults: [&str; 2]) {
     let bootstrap = c.text(hit, "bootstrapPrefix", &to).unwrap_or_else(|| defaults[1].to_owned());
     let host = domain.as_ref().map(|domain| format!("{broker}{{id}}.{domain}"));
     if expose::hosts(c, &hit.part("domain"), way, host, &limits(hit)) {
-        c.done(&hit.part("annotations"));
         c.below(&["expose", way], |c| {
             if let Some(domain) = domain.filter(|_| !bootstrap.is_empty()) {
                 c.set(&["bootstrap"], format!("{bootstrap}.{domain}"), hit.part("domain").origin());
@@ -103,7 +100,6 @@ pub fn balancer(c: &mut Conversion, hit: &Hit, name: &str) {
     if !limits(hit).copy(c, &hit.part("domain"), "loadBalancer") {
         return;
     }
-    c.done(&hit.part("annotations"));
     c.below(&["expose", "loadBalancer"], |c| {
         let prefix = c.text(hit, "prefix", "host").unwrap_or_else(|| name.to_owned());
         let host = c.text(hit, "domain", "host").map(|domain| format!("{prefix}.{domain}"));

@@ -5,7 +5,7 @@ use kube_verdict::source::Findings;
 use super::workload::{self, PEER};
 use super::{DELETES, access, image, servers};
 use crate::import::engine::{Hit, Writer, recognize, row, scheduling};
-use crate::import::platform::authorization::{Authorization, ONLY_ACLS};
+use crate::import::platform::authorization::Authorization;
 use crate::import::platform::input::{Input, Object, choose};
 use crate::import::platform::listeners::{Listener, Listeners, Security};
 use crate::import::platform::properties::{self, Settings};
@@ -241,11 +241,15 @@ fn brokers(c: &mut Conversion, hit: &Hit, name: &str, global: &Hit) {
         [(hit, "options.acl"), (global, "authorization.simple.enabled"), (global, "authorization.rbac.enabled")];
     let on: Vec<Hit> =
         switches.iter().filter(|(at, key)| c.is_on(at, key, "authorization")).map(|(at, key)| at.part(key)).collect();
-    on.iter().filter(|switch| switch.key.contains("rbac")).for_each(|rbac| c.open(rbac, ONLY_ACLS));
-    let mut authorization = on.into_iter().next().map(Authorization::new);
+    let mut authorization = on.first().cloned().map(Authorization::new);
+    if let Some((authorization, rbac)) =
+        authorization.as_mut().zip(on.iter().find(|switch| switch.key.contains("rbac")))
+    {
+        authorization.replace_other(c, rbac);
+    }
     for (at, key) in [(hit, "options.supers"), (global, "authorization.superUsers")] {
         match (&mut authorization, at.get(key)) {
-            (Some(authorization), Some(users)) => authorization.read_super_users(c, &users),
+            (Some(authorization), Some(users)) => authorization.read_super_users(c, &users, ""),
             (None, Some(users)) => c.leave(&users, "there is no authorizer"),
             _ => {}
         }

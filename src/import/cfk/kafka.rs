@@ -104,7 +104,7 @@ fn listeners(c: &mut Conversion, kafka: &Object) -> Listeners {
         let port = c.number(&hit, "port", "listeners").unwrap_or(9094);
         clients.push(listener(c, kafka, &hit, (&name, port), Security::default()));
     }
-    let authorization = spec.get("authorization").map(|hit| Authorization::of_operator(c, hit));
+    let authorization = spec.get("authorization").map(|hit| Authorization::of_operator(c, hit, ""));
     Listeners { between, clients, authorization }
 }
 

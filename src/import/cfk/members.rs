@@ -55,13 +55,17 @@ pub fn is_sent_to(resource: &Object, [reference, endpoint]: Keys, server: &Objec
     }
 }
 
-/// Returns the resource that names the cluster of a topic: the topic itself, or its KafkaRestClass among `classes`.
-pub fn with_cluster<'a>(topic: &'a Object, classes: &[&'a Object]) -> &'a Object {
+/// Returns the resource that names the cluster of a topic: the topic itself, or its KafkaRestClass among `classes`. `None` if
+/// it names another class than its namespace's `default`, and that is not there.
+pub fn with_cluster<'a>(topic: &'a Object, classes: &[&'a Object]) -> Option<&'a Object> {
     let reference = topic.spec.part("kafkaRestClassRef");
     let name = reference.text("name").unwrap_or_else(|| "default".into());
     let namespace = reference.text("namespace").or(topic.namespace.clone());
     let class = classes.iter().find(|class| class.name == name && class.may_be_in(namespace.as_deref()));
-    class.filter(|_| OF_TOPIC.iter().all(|key| topic.spec.get(key).is_none())).map_or(topic, |class| class)
+    if OF_TOPIC.iter().any(|key| topic.spec.get(key).is_some()) {
+        return Some(topic);
+    }
+    class.copied().or((name == "default" && topic.may_be_in(namespace.as_deref())).then_some(topic))
 }
 
 /// Returns why the operator does not keep the server in line with a resource.

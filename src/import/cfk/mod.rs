@@ -62,7 +62,10 @@ pub fn convert(input: &Input, options: &Options, folder: &str) -> Result<Convers
     }
     let classes: Vec<&Object> = of_kind("KafkaRestClass").collect();
     for topic in of_kind("KafkaTopic") {
-        let named = members::with_cluster(topic, &classes);
+        let Some(named) = members::with_cluster(topic, &classes) else {
+            c.ignore(&topic.hit, "its KafkaRestClass is not in the input, and may lead to another cluster");
+            continue;
+        };
         let is_sent = kafka.is_none_or(|kafka| members::is_sent_to(named, members::OF_TOPIC, kafka));
         if applied(c, topic, is_sent.then_some(()), "Kafka").is_some() {
             entities::topic(c, topic);

@@ -33,7 +33,9 @@ impl ReleaseValues {
         let sentence = "these are not values of cp-helm-charts, which has keys such as `cp-kafka`";
         let fix = "add --component, such as `--component cp-kafka`, if you installed one of its charts alone; for other \
                    charts, begin with `cpgen init`";
-        let fix = recognize::importer(&self.values).map_or(fix.to_string(), recognize::advice);
+        let fix = recognize::importer(&self.values)
+            .filter(|name| *name != "cp-helm-charts")
+            .map_or(fix.to_string(), recognize::advice);
         let mut findings = Findings::default();
         findings.push(Finding::error("other-chart", key, sentence, fix).at(&entry.key));
         Err(findings)

@@ -4,7 +4,7 @@ use kube_verdict::source::{Finding, Findings, excerpt};
 
 use super::helm;
 use super::report::{Fate, Line};
-use crate::values::{Node, Tree};
+use crate::values::{Node, Tree, join};
 
 /// One layer of values, with its release and namespace if the document names them.
 #[derive(Debug)]
@@ -33,11 +33,32 @@ pub fn of_one_release(mut layers: Vec<Layer>, wanted: Option<&String>, findings:
 }
 
 /// Puts `over` on top of `under`, and reports the values that it replaces.
-pub fn merge(under: Tree, over: Tree, lines: &mut Vec<Line>) -> Tree {
+pub fn merge(under: Tree, mut over: Tree, lines: &mut Vec<Line>) -> Tree {
+    quoted_switches(&mut over, "", lines);
     helm::merge(under, over, "", &mut |path, old, new| {
         let fate = Fate::Dropped(format!("{}:{} sets it again", excerpt(&new.place.source.name), new.place.line));
         lines.push(Line { key: path.to_string(), place: old.place.clone(), fate });
     })
+}
+
+/// Reports each `enabled: "false"`, which is true for the `if` of a template. Disks stay, because they have data. Anything
+/// else is off, as its author has meant it.
+fn quoted_switches(tree: &mut Tree, path: &str, lines: &mut Vec<Line>) {
+    let Node::Map(map) = &mut tree.node else { return };
+    for (key, entry) in map {
+        let is_text = matches!(entry.value.node, Node::Scalar { quoted: true, .. });
+        if key == "enabled" && is_text && helm::truth(&entry.value) == Some(false) {
+            let result = if path.ends_with("persistence") {
+                entry.value = Tree::scalar("true", false, entry.value.place.clone());
+                "so the nodes keep their PVCs"
+            } else {
+                "but the import takes this as false; check what runs"
+            };
+            let fate = Fate::Open(format!("Helm takes any text as true, {result}"));
+            lines.push(Line { key: format!("{} (in quotes)", join(path, key)), place: entry.key.clone(), fate });
+        }
+        quoted_switches(&mut entry.value, &join(path, key), lines);
+    }
 }
 
 /// Reports the keys outside of the wrapper.

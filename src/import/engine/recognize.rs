@@ -64,7 +64,7 @@ pub fn importer(document: &Tree) -> Option<&'static str> {
             _ => None,
         };
     }
-    if map.keys().any(|key| key.starts_with("cp-")) {
+    if map.keys().any(|key| key.starts_with("cp-")) || text(&["image"]).contains("confluentinc/cp-") {
         Some("cp-helm-charts")
     } else if OF_OPERATOR.iter().any(|path| document.get(path).is_some()) {
         Some("cfk")

@@ -7,12 +7,14 @@ use crate::import::engine::{Hit, Writer};
 use crate::model::resolved::{ANONYMOUS, is_subject};
 
 /// The advice for an authorizer that cpgen lacks.
-pub const ONLY_ACLS: &str = "cpgen has only Kafka's ACLs, which now refuse everybody else: write the ACLs into `users`";
+const ONLY_ACLS: &str = "cpgen has only Kafka's ACLs, which now refuse everybody else: write the ACLs into `users`";
 
 /// Who may do what without an ACL.
 pub struct Authorization {
     super_users: Vec<String>,
-    pub allows_without_acl: bool,
+    allows_without_acl: bool,
+    /// False if something else than ACLs has decided about access.
+    had_only_acls: bool,
     /// The key that turns the authorizer on.
     hit: Hit,
 }
@@ -20,30 +22,51 @@ pub struct Authorization {
 impl Authorization {
     /// Returns an authorizer that refuses everybody.
     pub fn new(hit: Hit) -> Authorization {
-        Authorization { super_users: Vec::new(), allows_without_acl: false, hit }
+        Authorization { super_users: Vec::new(), allows_without_acl: false, had_only_acls: true, hit }
     }
 
-    /// Converts `authorization` of Strimzi and of CFK: a `type` and `superUsers`.
-    pub fn of_operator(c: &mut Conversion, hit: Hit) -> Authorization {
+    /// Converts `authorization` of Strimzi and of CFK: a `type` and `superUsers`. The operator writes `prefix` before each of these.
+    pub fn of_operator(c: &mut Conversion, hit: Hit, prefix: &str) -> Authorization {
+        let mut authorization = Authorization::new(hit.clone());
         if c.text(&hit, "type", "authorization").as_deref() != Some("simple") {
-            c.open(&hit, ONLY_ACLS);
+            authorization.replace_other(c, &hit);
         }
-        let users = hit.get("superUsers");
-        let mut authorization = Authorization::new(hit);
-        users.iter().for_each(|users| authorization.read_super_users(c, users));
+        hit.get("superUsers").iter().for_each(|users| authorization.read_super_users(c, users, prefix));
         authorization
     }
 
-    /// Adds the principals of a list or a text.
-    pub fn read_super_users(&mut self, c: &mut Conversion, hit: &Hit) {
-        self.add_super_users(&hit.value().unwrap_or_else(|| hit.words().join(";")));
+    /// Notes that the key `hit` has turned on an authorizer that cpgen lacks.
+    pub fn replace_other(&mut self, c: &mut Conversion, hit: &Hit) {
+        self.had_only_acls = false;
+        c.open(hit, ONLY_ACLS);
+    }
+
+    /// Converts `allow.everyone.if.no.acl.found`.
+    pub fn read_default(&mut self, c: &mut Conversion, value: &str, hit: &Hit) {
+        let allows = value.trim().eq_ignore_ascii_case("true");
+        if allows && !self.had_only_acls {
+            c.ignore(hit, "without the rules of the old authorizer, it would allow everything to everybody");
+        }
+        self.allows_without_acl = allows && self.had_only_acls;
+    }
+
+    /// Adds the principals of a list or a text, each after `prefix`.
+    pub fn read_super_users(&mut self, c: &mut Conversion, hit: &Hit, prefix: &str) {
+        for user in hit.value().map_or_else(|| hit.words(), |text| vec![text]) {
+            self.add_super_users(c, &format!("{prefix}{user}"), hit);
+        }
         c.tell(hit, Fate::Mapped("kafka.authorization.superUsers".into()));
     }
 
     /// Adds principals as `super.users` has them: `User:a;User:b`.
-    pub fn add_super_users(&mut self, text: &str) {
-        let users = text.split(';').map(|user| user.trim().trim_start_matches("User:"));
-        self.super_users.extend(users.filter(|user| !user.is_empty()).map(str::to_owned));
+    pub fn add_super_users(&mut self, c: &mut Conversion, text: &str, hit: &Hit) {
+        for principal in text.split(';').map(str::trim) {
+            match principal.strip_prefix("User:").unwrap_or(principal) {
+                "" => {}
+                user if user.starts_with("User:") => c.ignore(hit, "a name that gets `User:` twice matches nobody"),
+                user => self.super_users.push(user.to_owned()),
+            }
+        }
     }
 
     /// True if clients without a login may do everything.

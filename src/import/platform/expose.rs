@@ -113,6 +113,7 @@ impl Limits {
                     _ => c.tell(&annotation, Fate::Mapped(path.clone())),
                 }
             }
+            c.done(map);
         }
         true
     }

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::authorization::{Authorization, ONLY_ACLS};
+use super::authorization::Authorization;
 use super::listeners::{Listener, Listeners};
 use super::properties::Settings;
 use super::{Conversion, security};
@@ -95,10 +95,10 @@ fn secure(c: &mut Conversion, listener: &mut Listener, protocol: Option<&str>, i
 fn authorize(c: &mut Conversion, listeners: &mut Listeners, settings: &mut Settings) {
     let class = settings.take(c, "authorizer.class.name", "authorization").filter(|(class, _)| !class.is_empty());
     if let Some((class, hit)) = class {
+        let authorization = listeners.authorization.get_or_insert(Authorization::new(hit.clone()));
         if !["AclAuthorizer", "StandardAuthorizer"].iter().any(|end| class.ends_with(end)) {
-            c.open(&hit, ONLY_ACLS);
+            authorization.replace_other(c, &hit);
         }
-        listeners.authorization.get_or_insert(Authorization::new(hit));
     }
     for name in ["super.users", "allow.everyone.if.no.acl.found"] {
         let Some(authorization) = &mut listeners.authorization else {
@@ -106,8 +106,8 @@ fn authorize(c: &mut Conversion, listeners: &mut Listeners, settings: &mut Setti
             continue;
         };
         match settings.take(c, name, "authorization") {
-            Some((users, _)) if name == "super.users" => authorization.add_super_users(&users),
-            Some((allows, _)) => authorization.allows_without_acl = allows.eq_ignore_ascii_case("true"),
+            Some((users, hit)) if name == "super.users" => authorization.add_super_users(c, &users, &hit),
+            Some((allows, hit)) => authorization.read_default(c, &allows, &hit),
             None => {}
         }
     }

@@ -38,10 +38,6 @@ impl Settings {
             match &inner.tree.node {
                 Node::Map(map) if !map.is_empty() => self.add_map(c, &format!("{name}."), &inner),
                 Node::List(_) => self.add(c, name, inner.words().join(","), inner),
-                // The value `y` or `off` of a property is text.
-                Node::Scalar { text, .. } if helm::truth(&inner.tree).is_some() => {
-                    self.add(c, name, text.clone(), inner)
-                }
                 Node::Scalar { .. } => self.add(c, name, helm::text(&inner.tree).unwrap_or_default(), inner),
                 _ => c.tell(&inner, Fate::Default("it sets nothing".into())),
             }

@@ -70,7 +70,7 @@ fn acls(c: &mut Conversion, spec: &Hit) {
         Ok(all) if !all.is_empty() => c.map(&hit, "acls", all),
         Ok(_) => c.wrong(&hit, "a list"),
         Err(key) => {
-            c.open(&hit, format!("{key} has no valid resource, operations or keys, so the user has no ACLs yet"))
+            c.open(&hit, format!("{key} has no valid resource, operations, host or keys, so the user has no ACLs yet"))
         }
     }
 }
@@ -93,6 +93,8 @@ fn acl(rule: &Hit) -> Option<Value> {
     serde_json::from_value::<Vec<Operation>>(operations.clone()).ok()?;
     acl.insert("operations".into(), operations);
     if let Some(host) = rule.text("host").filter(|host| host != "*") {
+        // Without its real host, an ACL that denies would be left out as one without effect.
+        (!host.contains(['$', '{', '<'])).then_some(())?;
         acl.insert("host".into(), host.into());
     }
     match rule.text("type").as_deref() {

@@ -100,11 +100,15 @@ fn listener(c: &mut Conversion, hit: &Hit, (name, port, has_tls): (&str, u64, bo
 
 fn restrict(c: &mut Conversion, peers: &Hit) {
     let path = ["kafka", "networkPolicy", "from"];
-    let mut all = c.draft.get(&path).and_then(|from| from.as_array()).cloned().unwrap_or_default();
-    all.extend(peers.items().iter().map(|peer| helm::json(&peer.tree)));
+    let earlier = c.draft.get(&path).and_then(|from| from.as_array());
+    let own = peers.items().into_iter().map(|peer| helm::json(&peer.tree));
+    let all: Vec<_> = own.filter(|peer| earlier.is_none_or(|earlier| earlier.contains(peer))).collect();
     c.draft.set(&["kafka", "networkPolicy", "enabled"], true, peers.origin());
     c.draft.set(&path, all, peers.origin());
-    c.open(peers, "kafka.networkPolicy has one list for all listeners; check it");
+    c.open(
+        peers,
+        "kafka.networkPolicy has one list for all listeners, so it has only the peers that all of them admit; check it",
+    );
 }
 
 /// Converts the type of a listener, and the addresses of its brokers.
@@ -200,13 +204,22 @@ fn add_limits(limits: &mut Limits, way: &str, configuration: &Hit, templates: &[
     limits
         .others
         .extend(of_templates.filter_map(|object| object.first(&["metadata.labels", "loadBalancerSourceRanges"])));
-    limits.others.extend(brokers.iter().chain([&bootstrap]).filter_map(|object| object.get("labels")));
+    limits
+        .others
+        .extend(brokers.iter().chain([&bootstrap]).filter_map(|object| object.first(&["labels", "loadBalancerIP"])));
     limits.others.extend(configuration.get("perBrokerLabelsTemplate"));
 }
 
 fn balanced(c: &mut Conversion, configuration: &Hit, way: &str) {
     let keys = [("bootstrap.host", "bootstrap"), ("class", "class"), ("loadBalancerSourceRanges", "sourceRanges")];
-    let fits = |to: &str| to == "bootstrap" || way == "loadBalancer" || (to, way) == ("class", "ingress");
+    let lacks_bootstrap = way == "loadBalancer" && configuration.is_off("createBootstrapService");
+    if let Some(host) = configuration.get("bootstrap.host").filter(|_| lacks_bootstrap) {
+        c.ignore(&host, "the listener has no bootstrap Service");
+    }
+    let fits = |to: &str| match to {
+        "bootstrap" => !lacks_bootstrap,
+        _ => way == "loadBalancer" || (to, way) == ("class", "ingress"),
+    };
     for (key, to) in keys.into_iter().filter(|(_, to)| fits(to)) {
         if let Some(hit) = configuration.get(key) {
             c.map(&hit, to, helm::json(&hit.tree));
@@ -218,8 +231,8 @@ fn balanced(c: &mut Conversion, configuration: &Hit, way: &str) {
 }
 
 fn authorization(c: &mut Conversion, hit: Hit, settings: &mut Settings) -> Authorization {
-    let mut authorization = Authorization::of_operator(c, hit);
+    let mut authorization = Authorization::of_operator(c, hit, "User:");
     let allows = settings.take(c, "allow.everyone.if.no.acl.found", "authorization.allowIfNoAcl");
-    authorization.allows_without_acl = allows.is_some_and(|(value, _)| value == "true");
+    allows.iter().for_each(|(value, hit)| authorization.read_default(c, value, hit));
     authorization
 }
