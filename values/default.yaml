@@ -351,8 +351,8 @@ kraft:
     controller:
       # Port of this listener in the pods. Each listener needs its own.
       port: 9093
-      # How clients outside the cluster reach this listener: `nodePort`, `loadBalancer`, `ingress`, `route` or
-      # `tlsRoute`. Empty: only pods in the cluster can connect.
+      # How clients outside the cluster reach this listener: `nodePort`, `loadBalancer`, `ingress`, `route`,
+      # `tlsRoute`, `clusterIP` or `portForward`. Empty: only pods in the cluster can connect.
       expose:
         # A node port for each broker, open on all nodes.
         nodePort: null
@@ -365,6 +365,11 @@ kraft:
         route: null
         # A TLSRoute for each broker, from version 1.5 of the Gateway API on. The listener needs `tls`.
         tlsRoute: null
+        # A ClusterIP Service for each broker, behind a TCP router or proxy that you configure.
+        clusterIP: null
+        # A port on your own machine for each broker, which `cpgen forward` opens. No other pod can reach the
+        # listener.
+        portForward: null
       # TLS settings. Unset: connections are not encrypted.
       tls: null
       # The SASL mechanisms that clients may use. Unset: no SASL.
@@ -630,8 +635,8 @@ kafka:
     replication:
       # Port of this listener in the pods. Each listener needs its own.
       port: 9091
-      # How clients outside the cluster reach this listener: `nodePort`, `loadBalancer`, `ingress`, `route` or
-      # `tlsRoute`. Empty: only pods in the cluster can connect.
+      # How clients outside the cluster reach this listener: `nodePort`, `loadBalancer`, `ingress`, `route`,
+      # `tlsRoute`, `clusterIP` or `portForward`. Empty: only pods in the cluster can connect.
       expose:
         # A node port for each broker, open on all nodes.
         nodePort: null
@@ -644,6 +649,11 @@ kafka:
         route: null
         # A TLSRoute for each broker, from version 1.5 of the Gateway API on. The listener needs `tls`.
         tlsRoute: null
+        # A ClusterIP Service for each broker, behind a TCP router or proxy that you configure.
+        clusterIP: null
+        # A port on your own machine for each broker, which `cpgen forward` opens. No other pod can reach the
+        # listener.
+        portForward: null
       # TLS settings. Unset: connections are not encrypted.
       tls: null
       # The SASL mechanisms that clients may use. Unset: no SASL.
@@ -651,8 +661,8 @@ kafka:
     internal:
       # Port of this listener in the pods. Each listener needs its own.
       port: 9092
-      # How clients outside the cluster reach this listener: `nodePort`, `loadBalancer`, `ingress`, `route` or
-      # `tlsRoute`. Empty: only pods in the cluster can connect.
+      # How clients outside the cluster reach this listener: `nodePort`, `loadBalancer`, `ingress`, `route`,
+      # `tlsRoute`, `clusterIP` or `portForward`. Empty: only pods in the cluster can connect.
       expose:
         # A node port for each broker, open on all nodes.
         nodePort: null
@@ -665,6 +675,11 @@ kafka:
         route: null
         # A TLSRoute for each broker, from version 1.5 of the Gateway API on. The listener needs `tls`.
         tlsRoute: null
+        # A ClusterIP Service for each broker, behind a TCP router or proxy that you configure.
+        clusterIP: null
+        # A port on your own machine for each broker, which `cpgen forward` opens. No other pod can reach the
+        # listener.
+        portForward: null
       # TLS settings. Unset: connections are not encrypted.
       tls: null
       # The SASL mechanisms that clients may use. Unset: no SASL.

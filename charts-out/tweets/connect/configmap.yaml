@@ -29,6 +29,10 @@ data:
     status.storage.replication.factor=1
     key.converter=org.apache.kafka.connect.storage.StringConverter
     value.converter=org.apache.kafka.connect.storage.StringConverter
+    scheduled.rebalance.max.delay.ms=0
+    config.providers=env
+    config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
+    config.providers.env.param.allowlist.pattern=HOSTNAME
   pod.properties: |
     rest.advertised.host.name={podIP}
   log4j2.properties: |

@@ -149,9 +149,9 @@ spec:
         - |
           trap exit TERM
           texts=("Rolled all brokers, nobody noticed #kafka" "Lunch was good" "Rain again" "Streams are tables #Kafka")
-          for ((id = 1; ; id++)); do
+          for ((id = EPOCHSECONDS; ; id++)); do
             printf '{"id": %d, "created_at": "%(%FT%T)T", "text": "%s", "user": {"screen_name": "user%d"}}\n' \
-              "$id" -1 "${texts[id % 4]}" "$((id % 3))" >>/samples/tweets.json
+              "$id" -1 "${texts[id % 4]}" "$((id % 3))" >>"/samples/$HOSTNAME.json"
             sleep 1
           done
         resources:

@@ -22,3 +22,9 @@ data:
       FROM tweets
       WHERE LCASE(text) LIKE '%#kafka%'
       EMIT CHANGES;
+
+    CREATE TABLE tweets_by_author WITH (KAFKA_TOPIC = 'tweets-by-author') AS
+      SELECT author, AS_VALUE(author) AS screen_name, COUNT(*) AS tweet_count
+      FROM tweets_about_kafka
+      GROUP BY author
+      EMIT CHANGES;

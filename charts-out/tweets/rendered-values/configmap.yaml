@@ -67,6 +67,10 @@ data:
       config:
         key.converter: org.apache.kafka.connect.storage.StringConverter
         value.converter: org.apache.kafka.connect.storage.StringConverter
+        scheduled.rebalance.max.delay.ms: "0"
+        config.providers: env
+        config.providers.env.class: org.apache.kafka.common.config.provider.EnvVarConfigProvider
+        config.providers.env.param.allowlist.pattern: HOSTNAME
       placement:
         hosts: none
         zones: none
@@ -82,7 +86,7 @@ data:
             - bash
             - "-c"
           args:
-            - "trap exit TERM\ntexts=(\"Rolled all brokers, nobody noticed #kafka\" \"Lunch was good\" \"Rain again\" \"Streams are tables #Kafka\")\nfor ((id = 1; ; id++)); do\n  printf '{\"id\": %d, \"created_at\": \"%(%FT%T)T\", \"text\": \"%s\", \"user\": {\"screen_name\": \"user%d\"}}\\n' \\\n    \"$id\" -1 \"${texts[id % 4]}\" \"$((id % 3))\" >>/samples/tweets.json\n  sleep 1\ndone\n"
+            - "trap exit TERM\ntexts=(\"Rolled all brokers, nobody noticed #kafka\" \"Lunch was good\" \"Rain again\" \"Streams are tables #Kafka\")\nfor ((id = EPOCHSECONDS; ; id++)); do\n  printf '{\"id\": %d, \"created_at\": \"%(%FT%T)T\", \"text\": \"%s\", \"user\": {\"screen_name\": \"user%d\"}}\\n' \\\n    \"$id\" -1 \"${texts[id % 4]}\" \"$((id % 3))\" >>\"/samples/$HOSTNAME.json\"\n  sleep 1\ndone\n"
           resources:
             requests:
               cpu: 10m

@@ -1,0 +1,293 @@
+# Source: cpgen/provisioning-watcher/configmap-watcher.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: tweets-provisioning-watcher
+  namespace: tweets
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: watcher
+    cpgen.dev/platform: tweets
+    cpgen.dev/cluster: watcher
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  client.properties: |
+    bootstrap.servers=tweets-kafka-0.tweets-kafka-headless.tweets.svc.cluster.local:9091
+  log4j2.properties: |
+    appender.stdout.type=Console
+    appender.stdout.name=STDOUT
+    appender.stdout.layout.type=PatternLayout
+    appender.stdout.layout.pattern=[%d] %p %m (%c)%n
+    rootLogger.level=INFO
+    rootLogger.appenderRef.stdout.ref=STDOUT
+    logger.0.name=org.apache.kafka
+    logger.0.level=OFF
+  start.sh: |
+    #!/usr/bin/env bash
+    # Makes topics, users, connectors and schemas as the values want them. Its arguments are those of the program.
+    # SIGTERM must end the script while it is still the container's first process.
+    trap 'exit 143' TERM
+    set -eu
+    . /etc/cpgen/config/functions.sh
+
+    # login_properties FILE: prints the properties of a client where users log in. That listener may want a certificate too.
+    login_properties() {
+      local line
+      cat "$1"
+      while IFS= read -r line; do
+        [[ $line != ssl.keystore.* ]] || printf '%s\n' "$line"
+      done </tmp/client.properties
+    }
+
+    # The watcher's container keeps this folder when it restarts.
+    rm -f /tmp/ready
+    configure client.properties
+    for file in "$config"/login-*.properties; do
+      [ ! -e "$file" ] || (umask 077 && login_properties "$file" >"/tmp/${file##*/}")
+    done
+    export CLASSPATH=/etc/cpgen/program/cpgen.jar
+    attach KAFKA
+    exec kafka-run-class dev.cpgen.Provision --state /etc/cpgen/state --client /tmp/client.properties "$@"
+  functions.sh: |
+    # What the start scripts of all components share. It needs bash and coreutils, no more: newer images carry neither curl
+    # nor nc nor python.
+
+    config=/etc/cpgen/config
+    live=/etc/cpgen/live
+    ordinal=${HOSTNAME##*-}
+
+    # numbers NAME...: ends the script unless these variables hold digits. In $((...)) bash would run commands from them.
+    numbers() {
+      local name
+      for name; do
+        [[ ${!name} =~ ^[0-9]+$ ]] && continue
+        echo "$name must be a number" >&2
+        exit 1
+      done
+    }
+
+    # keep_config ARGUMENT...: lets a pod restart with the configuration that it was created for. A ConfigMap changes under all
+    # its pods at once, so that a bad setting would also stop those that a rolling update has not reached.
+    keep_config() {
+      local kept=/tmp/config file text
+      [ "$config" != "$kept" ] || return 0
+      if [ "$(cat "$config/checksum" 2>/dev/null)" != "$CPGEN_CONFIG_CHECKSUM" ]; then
+        [ -d "$kept" ] || return 0
+        echo "the ConfigMap has changed: this pod starts with its own configuration in $kept"
+        exec bash "$kept/start.sh" "$@"
+      fi
+      [ ! -d "$kept" ] || return 0
+      mkdir -p "$kept.new"
+      for file in "$config"/*; do
+        IFS= read -rd '' text <"$file" || true
+        printf %s "${text//"$config"/$kept}" >"$kept.new/${file##*/}"
+      done
+      [ "$(<"$config/checksum")" != "$CPGEN_CONFIG_CHECKSUM" ] || mv "$kept.new" "$kept"
+    }
+
+    [[ $0 != */start.sh || -z ${CPGEN_CONFIG_CHECKSUM:-} ]] || keep_config "$@"
+
+    # The id of this Kafka node.
+    if [ -n "${CPGEN_FIRST_ID:-}" ]; then
+      numbers CPGEN_FIRST_ID ordinal
+      id=$((CPGEN_FIRST_ID + ordinal))
+    fi
+
+    # is_open HOST PORT: whether something takes connections there.
+    is_open() {
+      timeout 2 bash -c 'exec 3<>"/dev/tcp/$1/$2"' - "${1//[][]/}" "$2" 2>/dev/null
+    }
+
+    # is_serving HOST PORT: whether a ZooKeeper server there belongs to a quorum.
+    is_serving() {
+      local reply
+      reply=$(timeout 3 bash -c 'exec 3<>"/dev/tcp/$1/$2" && echo srvr >&3 && cat <&3' - "${1//[][]/}" "$2" 2>/dev/null)
+      [[ $reply == *"Mode: "* ]]
+    }
+
+    # await COUNT FILE CHECK [SCRIPT]: returns when COUNT of the HOST:PORT lines in FILE pass CHECK. One fewer is enough if
+    # SCRIPT, which gets the seconds so far, succeeds.
+    await() {
+      local address passed said=
+      while :; do
+        passed=0
+        while read -r address; do
+          "$3" "${address%:*}" "${address##*:}" && passed=$((passed + 1))
+        done <"$2"
+        [ "$passed" -ge "$1" ] && return
+        [[ $passed -gt 0 && $((passed + 1)) == "$1" && -f ${4:-} ]] && bash "$4" "$SECONDS" && return
+        [ "$said" = "$passed" ] || echo "waiting: $passed of at least $1 are there ($2)"
+        said=$passed
+        sleep 2
+      done
+    }
+
+    # await_brokers: returns when enough brokers take connections to hold the replicas of internal topics, or to serve
+    # those that exist.
+    await_brokers() {
+      await "$CPGEN_WAIT_BROKERS" "$live/brokers" is_open "$live/degraded.sh"
+    }
+
+    # pod_properties FILE: prints FILE with what only this pod knows in the place of {pod}, {podIP}, {hostIP}, {zone}, {id},
+    # {ordinal} and {31090+ordinal}. A line whose zone is unknown is left out. IPs become parts of URLs, so IPv6 gets brackets.
+    pod_properties() {
+      local line pod_ip=${CPGEN_POD_IP:-} host_ip=${CPGEN_HOST_IP:-}
+      [[ $pod_ip != *:* ]] || pod_ip="[$pod_ip]"
+      [[ $host_ip != *:* ]] || host_ip="[$host_ip]"
+      while IFS= read -r line || [ -n "$line" ]; do
+        [[ $line == *"{zone}"* && -z ${CPGEN_ZONE:-} ]] && continue
+        line=${line//"{pod}"/$HOSTNAME}
+        line=${line//"{podIP}"/$pod_ip}
+        line=${line//"{hostIP}"/$host_ip}
+        line=${line//"{zone}"/${CPGEN_ZONE:-}}
+        line=${line//"{ordinal}"/$ordinal}
+        [[ $line == *"{id}"* ]] && line=${line//"{id}"/$id}
+        while [[ $line =~ \{([0-9]+)\+ordinal\} ]]; do
+          line=${line//"${BASH_REMATCH[0]}"/$((BASH_REMATCH[1] + ordinal))}
+        done
+        printf '%s\n' "$line"
+      done <"$1"
+    }
+
+    # replace FIRST LENGTH COMMAND...: changes the characters of $text that begin with one of the bytes FIRST and are LENGTH
+    # bytes long. COMMAND reads one a line and prints a line for each. It gets digits of base64 instead of UTF-8: each digit
+    # and each byte holds up to six bits of a code. Bash would need seconds for a loop over all characters.
+    replace() {
+      [[ $text == *[$1]* ]] || return 0
+      # Lines that end where these characters begin start with their other bytes. The first line gets blanks in that place.
+      text=$(
+        paste -d '\0' <(tr -cd "$1" <<<"$text" | fold -b -w 1) \
+          <(tr "$1" '\n' <<<"$text" | tail -n +2 | cut -b "$2-" --complement) |
+          tr '\200-\277\300-\337\340-\357\360-\364' 'A-Za-z0-9+/A-Za-fA-PA-E' | "${@:3}" |
+          paste -d '\0' <(printf '%*s%s' $(($2 - 1)) '' "$text" | tr "$1" '\n' | cut -b "$2-") - | tr -d '\n'
+      )
+    }
+
+    # code_unit LENGTH: prints \uXXXX for each character of LENGTH bytes. Zeros before its code make it 24 bits long, and
+    # zeros behind it 32, which od prints as one number.
+    code_unit() {
+      paste -d AAAAA== /dev/null{,,} - /dev/null{,,,} | cut -b "$1-" | base64 -d |
+        od -An -v -w4 -tx4 --endian=big | cut -b 1,4-7 --output-delimiter '\u' | tr -d ' '
+    }
+
+    # surrogates: prints \uXXXX\uXXXX for each character above U+FFFF. The bits of its code are ppppphhhhhhllllllllll. Java
+    # wants 110110wwwwhhhhhh 110111llllllllll, where w is p - 1.
+    surrogates() {
+      local digits # AAA, 0ppppp, hhhhhh, llllll, llll00, A
+      digits=$(paste -d AAA=AA== /dev/null{,,,} - /dev/null{,,,} | base64 -d | base64 -w 8)
+      paste -d 'AN\0AAA=' /dev/null{,} <(cut -b 4 <<<"$digits" | tr B-Q g-v) \
+        <(cut -b 5,6- --output-delimiter 3 <<<"$digits") /dev/null{,,,} | base64 -d |
+        od -An -v -w8 -tx8 --endian=big | cut -b 1,4-7,8-11 --output-delimiter '\u' | tr -d ' '
+    }
+
+    # escaped TEXT: prints TEXT as the value of a property, or fails if it is not UTF-8.
+    escaped() {
+      local -x LC_ALL=C.UTF-8
+      local text beyond=$'\355[\240-\277]|\364[\220-\277]|[\365-\377]' # not UTF-8 either, though . matches it
+      [[ $1 =~ ^.*$ ]] || return
+      LC_ALL=C
+      [[ ! $1 =~ $beyond ]] || return
+      [[ $1 != [$' \t\f']* ]] || printf '\\'
+      text=$(printf %s "$1" | tr '\n\r' '\376\377')
+      replace $'\\\\\376\377' 1 paste -d '\\' /dev/null -
+      replace $'\300-\337' 2 code_unit 2
+      replace $'\340-\357' 3 code_unit 3
+      replace $'\360-\364' 4 surrogates
+      printf %s "$text" | tr '\376\377' nr
+    }
+
+    # trust_store FILE: prints the location of a trust store. While a CA is replaced, two Secrets have one for this property.
+    trust_store() {
+      local all=(/etc/cpgen/secrets/*/*/"${1##*/}") one
+      ((${#all[@]} > 1)) || { echo "$1" && return; }
+      mkdir -p /tmp/trust
+      for one in "${all[@]}"; do cat "$one" && echo; done >"/tmp/trust/${1##*/}"
+      echo "/tmp/trust/${1##*/}"
+    }
+
+    # secret_properties: prints a property for each mounted key of a Secret. The file is SECRET/KEY/PROPERTY. A property that
+    # ends in `.location` wants the file itself, others what is in it.
+    secret_properties() {
+      local file text key
+      for file in /etc/cpgen/secrets/*/{,.[!.]}*/*; do
+        [ -f "$file" ] || continue
+        text=$file
+        [[ $file == *.location ]] || text=$(tr '\0' '\377' <"$file") # a NUL would get lost; 377 is in no UTF-8 text
+        [[ $file != *.truststore.location ]] || text=$(trust_store "$file")
+        printf '%s=' "${file##*/}"
+        if ! escaped "$text"; then
+          file=${file#/etc/cpgen/secrets/}
+          key=${file#*/}
+          echo "key ${key%/*} of Secret ${file%%/*} must be UTF-8 text without NUL bytes to become ${file##*/}" >&2
+          exit 1
+        fi
+        printf '\n'
+      done
+    }
+
+    # configure NAME [FILE...]: writes /tmp/NAME from the mounted file, FILEs, what only this pod knows, and secrets. The
+    # last entry for a property is the one that Java keeps.
+    configure() {
+      local name=$1
+      shift
+      (
+        umask 077
+        {
+          cat "$config/$name" "$@"
+          [ -f "$config/pod.properties" ] && pod_properties "${pod_file:-$config/pod.properties}"
+          secret_properties
+        } >"/tmp/$name"
+        [ -z "${CPGEN_KEY_STORES:-}" ] ||
+          "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx32m -cp /etc/cpgen/tls-agent/cpgen.jar dev.cpgen.tls.KeyStores "/tmp/$name"
+      )
+    }
+
+    # agent NAME PATTERN...: prints the jar of the agent NAME, which one of the patterns matches. Images before 6.2 have none,
+    # and the component serves without it: probes see the file /tmp/without-NAME and ask for less.
+    agent() {
+      [[ $1 != */* ]] || set -- agent "$@" # start scripts of users may give no name
+      local name=$1 pattern file
+      shift
+      rm -f "/tmp/without-$name"
+      for pattern; do
+        for file in $pattern; do
+          [ -f "$file" ] && echo "$file" && return
+        done
+      done
+      touch "/tmp/without-$name"
+      echo "WARNING: starting without $name: this image has none of $*" >&2
+      return 1
+    }
+
+    # attach PREFIX: sets heap, logging, users and agents of the server in PREFIX_HEAP_OPTS, PREFIX_LOG4J_OPTS and
+    # PREFIX_OPTS. They are no variables of the pod, because tools that run beside the server would take them too: they would
+    # print its log, need as much memory, and clash on the ports of the agents.
+    attach() {
+      set -- "${1%_OPTS}" # start scripts of users may name the variable instead of its prefix
+      local heap=$1_HEAP_OPTS log=$1_LOG4J_OPTS name=$1_OPTS base=/usr/share/java jar
+      local options=${!name:-} logging=-Dlog4j2.configurationFile=$config/log4j2.properties
+      [ -e "$config/log4j2.properties" ] || logging=-Dlog4j.configuration=file:$config/log4j.properties
+      export "$heap=${!heap:-${CPGEN_HEAP_OPTS:-}}" "$log=${!log:-$logging}"
+      [ ! -e "$config/jaas.conf" ] || options+=" -Djava.security.auth.login.config=$config/jaas.conf"
+      [ ! -e /etc/cpgen/tls-agent/cpgen.jar ] || options+=" -javaagent:/etc/cpgen/tls-agent/cpgen.jar"
+      if [ -d /etc/cpgen/sasl-jars ]; then
+        # The launchers of ksqlDB and Control Center read a variable with their prefix.
+        local own=$1_CLASSPATH
+        export CLASSPATH="${CLASSPATH:+$CLASSPATH:}/etc/cpgen/sasl-jars/*" "$own=${!own:+${!own}:}/etc/cpgen/sasl-jars/*"
+      fi
+      if [ -n "${CPGEN_EXPORTER_PORT:-}" ] &&
+        jar=$(agent exporter $base/cp-base-{new,java,java-micro}/jmx_prometheus_javaagent-*.jar); then
+        options+=" -javaagent:$jar=0.0.0.0:$CPGEN_EXPORTER_PORT:/etc/cpgen/exporter/exporter.yaml"
+      fi
+      if [ -n "${CPGEN_JOLOKIA_PORT:-}" ] &&
+        jar=$(agent jolokia $base/cp-base-{new,java,java-micro}/jolokia-{jvm-*,agent-jvm-*-javaagent}.jar); then
+        options+=" -javaagent:$jar=host=0.0.0.0,port=$CPGEN_JOLOKIA_PORT,discoveryEnabled=false"
+        options+=",policyLocation=file://$config/jolokia-access.xml"
+      fi
+      export "$name=$options"
+    }
+  checksum: "27a646ee3683f02fdb9ece691e52270e"

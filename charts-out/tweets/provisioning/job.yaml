@@ -1,0 +1,106 @@
+# Source: cpgen/provisioning/job.yaml
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: tweets-provisioning-32f2d74d9a
+  namespace: tweets
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: job
+    cpgen.dev/platform: tweets
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/run: on-change
+    argocd.argoproj.io/hook: Sync
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
+spec:
+  backoffLimit: 6
+  ttlSecondsAfterFinished: 86400
+  activeDeadlineSeconds: 7200
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: provisioning
+        app.kubernetes.io/component: job
+        cpgen.dev/platform: tweets
+        app.kubernetes.io/part-of: confluent-platform
+      annotations:
+        kubectl.kubernetes.io/default-container: provisioning
+        cpgen.dev/config-checksum: "66ccf71a03b78576e404ee08ea267dba"
+    spec:
+      serviceAccountName: tweets-provisioning
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      restartPolicy: Never
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        runAsGroup: 1000
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+      - name: provisioning
+        image: confluentinc/cp-kafka:8.3.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /etc/cpgen/config/start.sh
+        env:
+        - name: LOG_DIR
+          value: /tmp
+        - name: CPGEN_HEAP_OPTS
+          value: "-Xms358m -Xmx358m"
+        - name: KAFKA_OPTS
+          value: "-XX:+ExitOnOutOfMemoryError"
+        - name: CPGEN_REVISION
+          value: "729879d8a41ccea9"
+        resources:
+          requests:
+            cpu: "100m"
+            memory: "512Mi"
+          limits:
+            memory: "512Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - name: program
+          mountPath: /etc/cpgen/program
+          readOnly: true
+        - name: state
+          mountPath: /etc/cpgen/state
+          readOnly: true
+        - name: tmp
+          mountPath: /tmp
+        - name: config
+          mountPath: /etc/cpgen/config
+          readOnly: true
+      volumes:
+      - name: program
+        projected:
+          sources:
+          - configMap:
+              name: tweets-provisioning-program
+          - configMap:
+              name: tweets-provisioning-shared
+      - name: state
+        projected:
+          sources:
+          - configMap:
+              name: tweets-provisioning-state-0
+              optional: false
+          - configMap:
+              name: tweets-provisioning-index
+      - name: tmp
+        emptyDir: {}
+      - name: config
+        configMap:
+          name: tweets-provisioning-config
