@@ -269,8 +269,7 @@ fn a_failed_job_counts_until_a_later_one_is_complete() {
 #[test]
 fn a_runner_fails_by_its_own_error_and_not_by_a_job_that_it_quotes() {
     let mut site = kafka();
-    let labels =
-        json!({ "cpgen.dev/platform": "orders", "app.kubernetes.io/name": "runner", "job-name": "orders-runner" });
+    let labels = json!({ "cpgen.dev/platform": "orders", "app.kubernetes.io/name": "runner", "app.kubernetes.io/part-of": "confluent-platform", "job-name": "orders-runner" });
     let mut runner = job("orders-runner", 1, "Failed");
     runner["metadata"]["labels"] = labels.clone();
     let pod = json!({
