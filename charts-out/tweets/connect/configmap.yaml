@@ -66,4 +66,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "this pod is of an earlier cpgen than its ConfigMap: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: fcaa862a8af3d37fdd550a61c4cb5445
+  checksum: ede93a3231f49ab5a98c565850f12d3a

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: fcaa862a8af3d37fdd550a61c4cb5445
+        cpgen.dev/config-checksum: ede93a3231f49ab5a98c565850f12d3a
     spec:
       serviceAccountName: tweets-connect
       automountServiceAccountToken: false

@@ -66,4 +66,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "this pod is of an earlier cpgen than its ConfigMap: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: a49d08f2e65e6d54fc92c8d264efbd7c
+  checksum: "85f530c554179dc1f1f984160dc3cd2a"

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: a49d08f2e65e6d54fc92c8d264efbd7c
+        cpgen.dev/config-checksum: "85f530c554179dc1f1f984160dc3cd2a"
     spec:
       serviceAccountName: tweets-ksql
       automountServiceAccountToken: false

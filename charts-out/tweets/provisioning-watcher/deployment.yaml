@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "27a646ee3683f02fdb9ece691e52270e"
+        cpgen.dev/config-checksum: "2d592fa61ddd4409cb5bbcd3b4ac443a"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
@@ -106,6 +106,9 @@ spec:
         - name: config
           mountPath: /etc/cpgen/config
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: program
         projected:
@@ -129,3 +132,6 @@ spec:
       - name: config
         configMap:
           name: tweets-provisioning-watcher
+      - name: shared-scripts
+        configMap:
+          name: tweets-shared-scripts

@@ -91,6 +91,9 @@ spec:
             - name: config
               mountPath: /etc/cpgen/config
               readOnly: true
+            - name: shared-scripts
+              mountPath: /etc/cpgen/shared-scripts
+              readOnly: true
           volumes:
           - name: program
             projected:
@@ -112,3 +115,6 @@ spec:
           - name: config
             configMap:
               name: tweets-provisioning-config
+          - name: shared-scripts
+            configMap:
+              name: tweets-shared-scripts

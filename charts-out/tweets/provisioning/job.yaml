@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-32f2d74d9a
+  name: tweets-provisioning-f7bb1503e9
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "66ccf71a03b78576e404ee08ea267dba"
+        cpgen.dev/config-checksum: f02758de71f98e157bbbf1d19beacba6
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
@@ -83,6 +83,9 @@ spec:
         - name: config
           mountPath: /etc/cpgen/config
           readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
       volumes:
       - name: program
         projected:
@@ -104,3 +107,6 @@ spec:
       - name: config
         configMap:
           name: tweets-provisioning-config
+      - name: shared-scripts
+        configMap:
+          name: tweets-shared-scripts
