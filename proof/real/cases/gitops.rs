@@ -188,7 +188,10 @@ fn one_commit_upgrades_and_removes_a_broker(site: &Site, tool: &dyn Tool, client
 
 /// Without the runner: a mistyped Secret is reverted, and the Application follows the folders of plans.
 fn folders(stand: &mut Stand) -> Result<String> {
-    let site = Site::new(stand, None)?;
+    let mut site = Site::new(stand, None)?;
+    let apps = json!({ "port": 9099, "authentication": { "scramSha512": {} } });
+    site.old = site.old.changed(&json!({ "kafka": { "listeners": { "apps": apps } } }));
+    site.repository.commit("Install with SCRAM", &site.old)?;
     let (argocd, repository) = (ArgoCd::start(site.cluster, "argocd.yaml")?, &site.repository);
     argocd.reports(repository, Verdict::Synced)?;
     let client = Client::outside(site.cluster, &site.old, Line::V8)?;
@@ -207,13 +210,15 @@ fn folders(stand: &mut Stand) -> Result<String> {
     argocd.reports(repository, Verdict::Failed)?;
     in_order(&site.logs("batch.kubernetes.io/job-name")?, &["on-all-brokers"])?;
 
-    site.commit_plan("upgrade", &site.old.with(&["--set", "platform.version=8.3.0"]))?;
+    site.commit_plan("upgrade", &site.old.with(&["--set", "platform.version=8.3.0,kraft.metadataVersion=newest"]))?;
     argocd.follow("upgrade/01-new-controllers")?;
     argocd.reports(repository, Verdict::Synced)?;
+    let checks = format!("/apis/batch/v1/namespaces/{NAMESPACE}/jobs?labelSelector=cpgen.dev/stage%3Dhealth");
+    let first_check = site.cluster.api.list(&checks)?.pop().context("the first stage has no Job")?;
     argocd.follow("upgrade/02-new-brokers")?;
     argocd.until(repository, "the Job of the stage", &mut |_| {
-        let path = format!("/apis/batch/v1/namespaces/{NAMESPACE}/jobs?labelSelector=cpgen.dev/stage%3Dnew-brokers");
-        ensure!(site.cluster.api.list(&path)?.iter().any(|job| has(job, "Complete")), "it is not complete");
+        let has_passed = |job: &Value| name(job) != name(&first_check) && has(job, "Complete");
+        ensure!(site.cluster.api.list(&checks)?.iter().any(has_passed), "it is not complete");
         Ok(())
     })?;
     site.nodes(4, "8.3.0").context("the Job has not waited for the rollout")?;

@@ -79,28 +79,11 @@ impl Release<'_> {
     }
 }
 
-/// Lets the API server take the kinds of the Prometheus Operator, with any content.
-fn define_monitoring(cluster: &Cluster) -> Result<()> {
-    for kind in ["PodMonitor", "PrometheusRule"] {
-        let (group, plural) = ("monitoring.coreos.com", format!("{}s", kind.to_lowercase()));
-        let schema = json!({ "openAPIV3Schema": { "type": "object", "x-kubernetes-preserve-unknown-fields": true } });
-        let versions = json!([{ "name": "v1", "served": true, "storage": true, "schema": schema }]);
-        let definition = json!({
-            "apiVersion": "apiextensions.k8s.io/v1",
-            "kind": "CustomResourceDefinition",
-            "metadata": { "name": format!("{plural}.{group}") },
-            "spec": { "group": group, "scope": "Namespaced", "names": { "kind": kind, "plural": plural }, "versions": versions },
-        });
-        cluster.apply(&definition.to_string(), &[])?;
-    }
-    Ok(())
-}
-
 /// Each preset is installed as it is, upgraded to monitoring, users and a mirror, and uninstalled.
 fn presets(stand: &mut Stand) -> Result<String> {
     let (cluster, more) = (&stand.cluster, stand.cluster.folder().join("everything.yaml"));
     fs::write(&more, EVERYTHING)?;
-    define_monitoring(cluster)?;
+    cluster.define("monitoring.coreos.com", "v1", &["PodMonitor", "PrometheusRule"])?;
     let sizes = at_once(&profiles(), |preset| {
         let namespace = format!("helm-{preset}");
         let plain = Platform::of_values(project(&format!("values/{preset}.yaml")).as_ref(), "", &namespace);
@@ -141,7 +124,7 @@ fn refusals(stand: &mut Stand) -> Result<String> {
         fs::write(&file, values)?;
         release.render(&platform)
     };
-    define_monitoring(cluster)?;
+    cluster.define("monitoring.coreos.com", "v1", &["PodMonitor", "PrometheusRule"])?;
     render("{}")?;
     release.helm("install kafka chart", 0, &[])?;
     let changes = Vec::from_iter(CHANGES.iter().filter(|(old, ..)| *old == "{}"));

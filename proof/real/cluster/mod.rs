@@ -144,6 +144,25 @@ impl Cluster {
         Ok(said)
     }
 
+    /// Lets the API server take custom resources of these kinds, with any content.
+    pub fn define(&self, group: &str, version: &str, kinds: &[&str]) -> Result<()> {
+        let schema = json!({ "openAPIV3Schema": { "type": "object", "x-kubernetes-preserve-unknown-fields": true } });
+        let versions = json!([{ "name": version, "served": true, "storage": true, "schema": schema }]);
+        for kind in kinds {
+            let plural = format!("{}s", kind.to_lowercase());
+            let name = format!("{plural}.{group}");
+            let definition = json!({
+                "apiVersion": "apiextensions.k8s.io/v1",
+                "kind": "CustomResourceDefinition",
+                "metadata": { "name": name },
+                "spec": { "group": group, "scope": "Namespaced", "names": { "kind": kind, "plural": plural }, "versions": versions },
+            });
+            self.apply(&definition.to_string(), &[])?;
+            wait(&name, Duration::from_secs(60), || self.api.list(&format!("/apis/{group}/{version}/{plural}")))?;
+        }
+        Ok(())
+    }
+
     /// Runs `kubectl` with `input` on standard input, and returns the result even if it fails.
     pub fn pipe(&self, arguments: &[&str], input: &str) -> Result<Said> {
         pipe(self.kubectl().args(arguments), input)

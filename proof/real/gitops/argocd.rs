@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::Result;
 use kube_verdict::pod::items;
-use serde_json::{Value, json};
+use serde_json::json;
 use tempfile::TempDir;
 
 use super::{Repository, Tool, Verdict, example};
@@ -17,7 +17,7 @@ use crate::real::platform::make_namespace;
 const APPLICATION: &str = "/apis/argoproj.io/v1alpha1/namespaces/argocd/applications/kafka-prod";
 
 /// The package has no manifests, so these are the least that the controller needs.
-const SETTINGS: &str = "
+const SETTINGS: &str = "---
 { apiVersion: v1, kind: ConfigMap, metadata: { name: argocd-cm, labels: { app.kubernetes.io/part-of: argocd } } }
 ---
 { apiVersion: v1, kind: Secret, metadata: { name: argocd-secret }, stringData: { server.secretkey: test } }
@@ -39,31 +39,12 @@ pub fn programs() -> Result<PathBuf> {
     conda::programs("argocd", "argocd-cli=3.4.3 redis-server=8.8.0 kustomize=5.8.1")
 }
 
-fn definition(kind: &str) -> Value {
-    let plural = format!("{}s", kind.to_lowercase());
-    let schema = json!({ "openAPIV3Schema": { "type": "object", "x-kubernetes-preserve-unknown-fields": true } });
-    json!({
-        "apiVersion": "apiextensions.k8s.io/v1",
-        "kind": "CustomResourceDefinition",
-        "metadata": { "name": format!("{plural}.argoproj.io") },
-        "spec": {
-            "group": "argoproj.io",
-            "scope": "Namespaced",
-            "names": { "kind": kind, "plural": plural },
-            "versions": [{ "name": "v1alpha1", "served": true, "storage": true, "schema": schema }],
-        },
-    })
-}
-
 impl<'a> ArgoCd<'a> {
     /// Starts Argo CD with the Application in a file of the manual.
     pub fn start(cluster: &'a Cluster, file: &str) -> Result<ArgoCd<'a>> {
         make_namespace(cluster, "argocd", &[])?;
-        for kind in ["Application", "AppProject"] {
-            cluster.apply(&definition(kind).to_string(), &[])?;
-        }
-        cluster.ask(&["wait", "--for=condition=Established", "crd", "--all", "--timeout=60s"])?;
-        cluster.apply(&format!("---{SETTINGS}"), &["-n", "argocd"])?;
+        cluster.define("argoproj.io", "v1alpha1", &["Application", "AppProject"])?;
+        cluster.apply(SETTINGS, &["-n", "argocd"])?;
         let mut application = example(file)?.remove(0);
         application["spec"]["source"]["repoURL"] = Repository::URL.into();
         cluster.apply(&application.to_string(), &[])?;
