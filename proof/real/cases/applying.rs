@@ -69,7 +69,7 @@ fn values(stand: &mut Stand) -> Result<String> {
     let left = sh(
         "k get cm,svc,sa,secret,deploy,netpol,job,cronjob,lease -o name | grep -v -e -revision- -e -kafka -e -kraft -e default -e root-ca | xargs",
     )?;
-    let kept = "configmap/notes configmap/orders-apply configmap/orders-provisioning-index configmap/orders-rendered-values service/orders-connect-debug secret/confluent-license\n";
+    let kept = "configmap/notes configmap/orders-apply configmap/orders-provisioning-index configmap/orders-rendered-values configmap/orders-shared-scripts service/orders-connect-debug secret/confluent-license\n";
     ensure!(left == kept, "{left}");
 
     let shorter = bare.with(&["--set-string", "kafka.config.log.retention.hours=1"]);
@@ -209,7 +209,10 @@ fn comparison(stand: &mut Stand) -> Result<String> {
                 &full,
                 "k get all,cm,sa,pdb,netpol -o name | grep -v -e ^pod/ -e ^replicaset -e -kafka -e -kraft -e default -e root-ca | xargs",
             )?;
-            ensure!(left == "configmap/orders-provisioning-index configmap/orders-rendered-values\n", "{left}");
+            ensure!(
+                left == "configmap/orders-provisioning-index configmap/orders-rendered-values configmap/orders-shared-scripts\n",
+                "{left}"
+            );
         }
     }
     Ok("no false difference after client-side and server-side apply; `kubectl apply --prune` leaves nothing".to_owned())
