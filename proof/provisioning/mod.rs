@@ -251,6 +251,8 @@ fn check_rights(platform: &Platform) {
 
 /// No disk is completely free, and none needs to be if nothing is wanted.
 fn check_disks(platform: &Platform) {
+    // The check rounds to MiB, and new brokers may fill less than that of an empty file system.
+    std::fs::write(format!("{}.ballast", platform.disk(1)), vec![1_u8; 2 << 20]).expect("the file is written");
     let full = platform.disks("1");
     assert_eq!((full.code, full.stdout.lines().count()), (0, 3), "{}{}", full.stdout, full.stderr);
     for broker in 1..=3 {
