@@ -42,6 +42,7 @@ public class Properties {
         {"broker", "kafka.server.KafkaConfig$", "configDef", "kafka$server$KafkaConfig$$configDef"},
         {"topic", "org.apache.kafka.storage.internals.log.LogConfig", "CONFIG"},
         {"topic", "kafka.log.LogConfig$", "configDef", "kafka$log$LogConfig$$configDef"},
+        {"group", "org.apache.kafka.coordinator.group.GroupConfig", "CONFIG_DEF", "CONFIG"},
         {"connect", "org.apache.kafka.connect.runtime.distributed.DistributedConfig", "CONFIG", "config"},
         {"producer", "org.apache.kafka.clients.producer.ProducerConfig", "CONFIG"},
         {"consumer", "org.apache.kafka.clients.consumer.ConsumerConfig", "CONFIG"},
@@ -163,7 +164,7 @@ public class Properties {
             boolean isBroker = server.getKey().equals("broker");
             Class<?> type = server.getValue().type;
             Map<?, ?> updates = isBroker ? updates(type.getClassLoader()) : Map.of();
-            Map<String, String> facts = new HashMap<>(server.getKey().equals("topic") ? Map.of() : OF_ALL);
+            Map<String, String> facts = new HashMap<>(server.getKey().matches("topic|group") ? Map.of() : OF_ALL);
             facts.putAll(isBroker ? AUTHORIZER : Map.of());
             for (Object key : server.getValue().keys.values()) {
                 String name = (String) get(key, "name");

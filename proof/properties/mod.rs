@@ -75,7 +75,8 @@ fn tables_are_those_of_kafka() {
 }
 
 /// The servers whose classes are on Maven Central, and what `Properties.java` calls them.
-const SERVERS: [(Server, &str); 7] = [
+const SERVERS: [(Server, &str); 8] = [
+    (Server::Group, "group"),
     (Server::ZookeeperBroker, "broker"),
     (Server::Topic, "topic"),
     (Server::Connect, "connect"),
@@ -86,7 +87,7 @@ const SERVERS: [(Server, &str); 7] = [
 ];
 
 /// Properties with a check of their own that the tables do not have. The crate is silent where Kafka refuses a value.
-const SILENT: [&str; 10] = [
+const SILENT: [&str; 11] = [
     "auto.offset.reset",
     "controller.quorum.bootstrap.servers",
     "controller.quorum.voters",
@@ -96,6 +97,7 @@ const SILENT: [&str; 10] = [
     "inter.worker.verification.algorithms",
     "leader.replication.throttled.replicas",
     "response.http.headers.config",
+    "share.auto.offset.reset",
     "topology.optimization",
 ];
 

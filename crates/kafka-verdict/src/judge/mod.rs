@@ -25,6 +25,7 @@ use std::collections::HashSet;
 
 use kube_verdict::diff::Id;
 use kube_verdict::source::Severity;
+use rayon::prelude::*;
 
 use crate::platform::process::{Origin, Process, Program, Vendor};
 use crate::platform::{Platform, SERVICE};
@@ -151,9 +152,9 @@ const LOOKS: &[Look] = &[
 pub fn faults<'o>(platform: &Platform<'o>) -> Vec<Fault<'o>> {
     // With node pools, the resource of Strimzi has only the properties.
     let running = platform.processes.iter().filter(|one| one.replicas > 0 || one.origin == Origin::Operator);
-    let mut faults: Vec<Fault> =
-        running.clone().flat_map(|one| CHECKS.iter().flat_map(|check| check(one, platform))).collect();
-    faults.extend(LOOKS.iter().flat_map(|look| look(platform)));
+    let processes = Vec::from_iter(running.clone());
+    let of_processes = processes.par_iter().flat_map_iter(|one| CHECKS.iter().flat_map(|check| check(one, platform)));
+    let mut faults: Vec<Fault> = of_processes.chain(LOOKS.par_iter().flat_map_iter(|look| look(platform))).collect();
     if faults.is_empty() {
         return faults;
     }

@@ -15,8 +15,8 @@ mod questions;
 pub mod shell;
 pub mod start;
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, HashMap};
+use std::sync::OnceLock;
 
 use kube_verdict::diff::Id;
 use kube_verdict::pod::{items, pod_template};
@@ -46,7 +46,7 @@ pub struct Platform<'o> {
     /// The parts of the state that cpgen's Jobs want, each with its ConfigMap.
     pub states: Vec<(&'o Id, Value)>,
     /// True if a topic says how large its messages may be.
-    has_topic_sizes: OnceCell<bool>,
+    has_topic_sizes: OnceLock<bool>,
     /// The namespace and the labels of the pods of all workloads.
     pods: Vec<(&'o str, &'o Value)>,
     /// True if clusters of Confluent for Kubernetes have brokers in several regions.

@@ -47,11 +47,14 @@ pub fn judge_name(server: Server, version: Version, name: &str) -> Option<Mistak
             .or_else(|| other_version(server, version, name))
             .or_else(|| misplaced(server, version, name))
             .or_else(|| mistyped(server, version, name))
-            .or_else(|| unknown_to_topics(server, version, name))?,
+            .or_else(|| refused_as_unknown(server, version, name))?,
     };
-    // Kafka creates no topic with a property that it does not know. The tables miss some of Confluent's.
-    let stops = server == Server::Topic && !name.starts_with("confluent.");
-    Some(Mistake { severity: if stops { Severity::Error } else { Severity::Warning }, ..mistake })
+    Some(Mistake { severity: if must_know(server, name) { Severity::Error } else { Severity::Warning }, ..mistake })
+}
+
+/// Kafka refuses a property of a topic or group that it does not know. The tables miss some of Confluent's.
+fn must_know(server: Server, name: &str) -> bool {
+    matches!(server, Server::Topic | Server::Group) && !name.starts_with("confluent.")
 }
 
 /// Returns the property that a name sets, and if the server itself reads it.
@@ -161,16 +164,15 @@ fn mistyped(server: Server, version: Version, name: &str) -> Option<Mistake> {
     Some(Mistake { is_secret, ..Mistake::warning("unknown-property", sentence, format!("write `{near}`")) })
 }
 
-fn unknown_to_topics(server: Server, version: Version, name: &str) -> Option<Mistake> {
-    // Those of Confluent Server.
-    let is_unknown = server == Server::Topic && !name.starts_with("confluent.");
-    let sentence = format!("topics of Kafka {version} have no property `{}`", excerpt(name));
-    // The property of brokers that gives the default of a topic's.
-    let own = name.trim_start_matches("log.").replace(".hours", ".ms").replace(".minutes", ".ms");
+fn refused_as_unknown(server: Server, version: Version, name: &str) -> Option<Mistake> {
+    let (owners, of_brokers) = if server == Server::Group { ("groups", "group.") } else { ("topics", "log.") };
+    let sentence = format!("{owners} of Kafka {version} have no property `{}`", excerpt(name));
+    // The property of brokers that gives its default.
+    let own = name.trim_start_matches(of_brokers).replace(".hours", ".ms").replace(".minutes", ".ms");
     let fix = match table::find(server, version, &own) {
         Some(_) if name.ends_with(&own) => format!("write `{own}`"),
         Some(_) => format!("write `{own}`, in milliseconds"),
         None => "remove it".to_owned(),
     };
-    is_unknown.then(|| Mistake::error("unknown-property", sentence, fix))
+    must_know(server, name).then(|| Mistake::error("unknown-property", sentence, fix))
 }

@@ -61,6 +61,7 @@ pub fn documentation(server: Server, version: Version, name: &str) -> Option<Str
     let page = match scope.server {
         Server::Broker | Server::ZookeeperBroker => "brokerconfigs",
         Server::Topic => "topicconfigs",
+        Server::Group => "groupconfigs",
         Server::Connect => "connectconfigs",
         Server::Producer => "producerconfigs",
         Server::Consumer => "consumerconfigs",

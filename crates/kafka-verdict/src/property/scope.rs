@@ -67,7 +67,7 @@ fn prefixes(server: Server) -> &'static [(&'static str, &'static [Server])] {
             ("topic.", &[Topic]),
             ("", CLIENTS),
         ],
-        Topic | Producer | Consumer | Admin => &[],
+        Topic | Group | Producer | Consumer | Admin => &[],
     }
 }
 

@@ -27,11 +27,13 @@ pub enum Server {
     Admin,
     /// An application with Kafka Streams.
     Streams,
+    /// A consumer, share or Streams group, from Kafka 4.0 on.
+    Group,
 }
 
 impl Server {
     /// All servers.
-    pub const ALL: [Server; 12] = [
+    pub const ALL: [Server; 13] = [
         Server::Broker,
         Server::ZookeeperBroker,
         Server::Topic,
@@ -44,6 +46,7 @@ impl Server {
         Server::Consumer,
         Server::Admin,
         Server::Streams,
+        Server::Group,
     ];
 
     /// Returns the name with its version, for messages: `Kafka 4.3`, `Schema Registry 8.3`.

@@ -159,8 +159,10 @@ fn tables(server: Server) -> impl Iterator<Item = Table> {
         Server::ControlCenter => include_str!("../../data/documented/control-center.tsv"),
         _ => "",
     };
-    let is_client =
-        matches!(server, Server::Topic | Server::Producer | Server::Consumer | Server::Admin | Server::Streams);
+    let is_client = matches!(
+        server,
+        Server::Topic | Server::Group | Server::Producer | Server::Consumer | Server::Admin | Server::Streams
+    );
     let shared = if is_client { "" } else { include_str!("../../data/documented/shared.tsv") };
     let texts = [(text(server), false), (documented, true), (shared, true)];
     texts.into_iter().map(|(text, is_documented)| Table { text, is_documented })
@@ -170,6 +172,7 @@ fn text(server: Server) -> &'static str {
     match server {
         Server::Broker | Server::ZookeeperBroker => include_str!("../../data/broker.tsv"),
         Server::Topic => include_str!("../../data/topic.tsv"),
+        Server::Group => include_str!("../../data/group.tsv"),
         Server::Connect => include_str!("../../data/connect.tsv"),
         Server::SchemaRegistry => include_str!("../../data/schema-registry.tsv"),
         Server::RestProxy => include_str!("../../data/rest-proxy.tsv"),
