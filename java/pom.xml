@@ -242,6 +242,20 @@
             </configuration>
           </execution>
           <execution>
+            <id>startup</id>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>startup</classifier>
+              <includes>
+                <include>dev/cpgen/common/Client*</include>
+                <include>dev/cpgen/startup/**</include>
+              </includes>
+              <archive>
+                <manifestEntries><Premain-Class>dev.cpgen.startup.Agent</Premain-Class></manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
             <id>plugins</id>
             <goals><goal>jar</goal></goals>
             <configuration>

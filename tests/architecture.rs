@@ -266,7 +266,11 @@ fn components_are_the_folders_on_disk() {
         .unwrap()
         .map(|entry| entry.unwrap().file_name().to_str().unwrap().to_string())
         .collect();
-    assert!(["README.md", "loader", "part", "plugins", "security", "shared"].iter().all(|name| drawn.remove(*name)));
+    assert!(
+        ["README.md", "loader", "part", "plugins", "security", "shared", "startup"]
+            .iter()
+            .all(|name| drawn.remove(*name))
+    );
     assert_eq!(listed, drawn, "COMPONENTS and templates/");
     for component in COMPONENTS {
         let mut camel = String::new();

@@ -5,17 +5,20 @@ import dev.cpgen.common.Trouble;
 import dev.cpgen.provision.journal.Aborted;
 import dev.cpgen.provision.journal.Log;
 import dev.cpgen.provision.journal.MemoryLog;
+import dev.cpgen.provision.kind.Restarts;
 import dev.cpgen.provision.run.Mode;
 import dev.cpgen.provision.run.Printer;
 import dev.cpgen.provision.run.Run;
 import dev.cpgen.provision.state.Mount;
 import dev.cpgen.provision.state.Settings;
 import dev.cpgen.provision.state.Snapshot;
+import dev.cpgen.provision.state.State;
 import dev.cpgen.provision.state.User;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +28,8 @@ import java.util.Properties;
 
 /**
  * Applies what starts no Job: a revert to values whose Job still exists, and a new password in a Secret. It connects to
- * Kafka only when it starts, when a mounted file changes, and to try again after a failure.
+ * Kafka only when it starts, when a mounted file changes, and to try again after a failure. A second thread runs
+ * {@link Restarts}, because an apply can wait for minutes.
  */
 public final class Watcher {
     private static final long POLL_MILLIS = 2_000;
@@ -37,6 +41,7 @@ public final class Watcher {
     private final Log fallback = new MemoryLog();
     private final List<Mount> mounts = new ArrayList<>();
     private final Map<String, Long> secrets = new HashMap<>();
+    private final Restarts restarts = new Restarts(System.out::println);
     private boolean isFirst = true;
 
     /** Watches `folder`, which has a subfolder for each scope. `ready` exists while all is applied. */
@@ -52,6 +57,9 @@ public final class Watcher {
             for (Path scope : all) if (Files.isDirectory(scope)) mounts.add(new Mount(scope, folder));
         }
         if (mounts.isEmpty()) throw new Refusal(folder + " has no state. Apply all manifests of the platform again");
+        Thread restarter = new Thread(this::restartConnectors);
+        restarter.setDaemon(true);
+        restarter.start();
         while (true) {
             Files.deleteIfExists(ready);
             boolean isApplied = apply(read());
@@ -62,15 +70,29 @@ public final class Watcher {
         }
     }
 
+    private void restartConnectors() {
+        try {
+            while (true) {
+                Shutdown.sleep(Restarts.PERIOD.toMillis());
+                restarts.check(Duration.ofNanos(System.nanoTime()));
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private Map<Snapshot, Mount> read() throws IOException {
         Map<Snapshot, Mount> snapshots = new LinkedHashMap<>();
+        List<State> current = new ArrayList<>();
         secrets.clear();
         for (Mount mount : mounts) {
             Snapshot snapshot = mount.read();
             snapshots.put(snapshot, mount);
+            if (snapshot.isComplete()) current.add(snapshot.state);
             for (User user : snapshot.state.users.values())
                 for (String file : user.secretFiles()) secrets.put(file, Mount.writtenAt(Path.of(file)));
         }
+        restarts.follow(current);
         return snapshots;
     }
 

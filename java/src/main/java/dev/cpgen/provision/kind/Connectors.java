@@ -38,20 +38,15 @@ final class Connectors implements Kind {
 
     private static final int RESTARTS = 3;
 
-    /** Workers get this class in the same apply as the first mirror, and may still be rolling. */
-    private static final String MIRROR_ADMIN = "Invalid value dev.cpgen.mirror.CopyAdmin";
-
-    private static final String OLD_WORKERS =
-            "a Connect worker does not have /etc/cpgen/mirror-admin/cpgen.jar in its CLASSPATH yet";
-
     private final Map<String, Connector> wanted;
     private final Map<String, Endpoint> endpoints;
-    private final Map<String, Server> servers;
+    private final Map<String, Connect> servers;
     private final Properties client;
     private final boolean isTeam;
     private final Writer writer;
     private final Report report;
     private final Ledger ledger;
+    private final OffsetRequests requests;
     /** The clusters of the connectors that exist. */
     private final Map<String, String> places = new HashMap<>();
     /** What each cluster had at the beginning of this round. */
@@ -64,11 +59,12 @@ final class Connectors implements Kind {
         this.client = client;
         wanted = state.connectors;
         endpoints = state.connect;
-        servers = Server.all(endpoints);
+        servers = Connect.clusters(endpoints);
         isTeam = state.settings.isTeam();
         this.writer = writer;
         this.report = report;
         this.ledger = ledger;
+        requests = new OffsetRequests(writer, report, ledger);
     }
 
     @Override
@@ -77,7 +73,7 @@ final class Connectors implements Kind {
         for (String cluster : servers.keySet()) {
             if (!isTeam && wanted.values().stream().noneMatch(one -> one.absent && one.server.equals(cluster)))
                 continue;
-            all(servers.get(cluster)).fieldNames().forEachRemaining(name -> {
+            servers.get(cluster).all().fieldNames().forEachRemaining(name -> {
                 String expected = wanted.containsKey(name) ? wanted.get(name).server : ledger.get(name).id;
                 if (expected == null || expected.equals(cluster)) places.put(name, cluster);
             });
@@ -96,27 +92,9 @@ final class Connectors implements Kind {
     }
 
     private JsonNode listing(String cluster) throws Exception {
-        if (!listings.containsKey(cluster)) listings.put(cluster, all(servers.get(cluster)));
+        if (!listings.containsKey(cluster))
+            listings.put(cluster, servers.get(cluster).all());
         return listings.get(cluster);
-    }
-
-    /** Returns the configuration and status of all connectors. */
-    private static JsonNode all(Server server) throws Exception {
-        Answer answer = send(server, "GET", "?expand=info&expand=status", null);
-        if (answer.status == 404) throw new IOException("Connect still starts");
-        return answer.good().body;
-    }
-
-    private static Answer send(Server server, String method, String path, Object body) throws Exception {
-        Answer answer = server.send(method, "/connectors" + path, body);
-        // Workers are busy while they divide connectors among each other.
-        if (answer.status == 409) throw new IOException(answer.message());
-        if (answer.status == 400 && answer.message().contains(MIRROR_ADMIN)) throw new IOException(OLD_WORKERS);
-        return answer;
-    }
-
-    private static Answer change(Server server, String method, String path, Object body) throws Exception {
-        return send(server, method, path, body).good();
     }
 
     @Override
@@ -152,23 +130,31 @@ final class Connectors implements Kind {
         return false;
     }
 
-    private void compare(Server server, String name, JsonNode now) throws Exception {
+    private void compare(Connect server, String name, JsonNode now) throws Exception {
         Connector connector = wanted.get(name);
         String path = "/" + Server.path(name);
         if (Spec.goes(connector)) {
-            if (!now.isMissingNode()) writer.change(name, Change.delete(() -> change(server, "DELETE", path, null)));
+            if (!now.isMissingNode()) writer.change(name, Change.delete(() -> server.change("DELETE", path, null)));
             return;
         }
         ObjectNode config = Json.MAPPER.valueToTree(connector.config);
         config.put("name", name);
-        String state = connector.state;
         Optional<String> objection = guard(name, now);
         if (objection.isPresent()) {
             report.refuse(name, objection.get());
             return;
         }
+        if (now.isMissingNode() && runsElsewhere(name)) return;
+        boolean movesOffsets = requests.isOpen(name, connector.offsets, now);
+        if (report.hasFailed(name)) return;
+        String state = movesOffsets ? "stopped" : connector.state;
         if (now.isMissingNode()) {
-            if (!runsElsewhere(name)) apply(name, Change.create("", () -> create(server, name, config, state)));
+            apply(name, Change.create("", () -> create(server, name, config, state)));
+            return;
+        }
+        // Before its configuration changes: it would read new topics from the wrong offsets.
+        if (movesOffsets && !Connect.state(now.path("status")).equals(state)) {
+            steer(server, name, now.path("status"), state, false);
             return;
         }
         String different = differences(now.path("info").path("config"), config);
@@ -192,11 +178,12 @@ final class Connectors implements Kind {
                             Outcome.CHANGED,
                             "new configuration: " + different,
                             "change its configuration: " + different,
-                            () -> change(server, "PUT", path + "/config", config)));
+                            () -> server.change("PUT", path + "/config", config)));
             // Whoever has changed it by hand looks after it.
             if (!report.mayChange(name)) return;
         }
-        steer(server, name, now.path("status"), state, isRecent);
+        if (!movesOffsets) steer(server, name, now.path("status"), state, isRecent);
+        else if (different.isEmpty()) requests.run(server, name, connector.offsets);
     }
 
     /**
@@ -225,14 +212,14 @@ final class Connectors implements Kind {
     }
 
     /** Creates a connector that does not run before it should. Only Kafka 3.7 and newer can do so. */
-    private static Answer create(Server server, String name, ObjectNode config, String state) throws Exception {
+    private static Answer create(Connect server, String name, ObjectNode config, String state) throws Exception {
         if (!state.equals("running")) {
             Map<String, Object> body =
                     Map.of("name", name, "config", config, "initial_state", state.toUpperCase(Locale.ROOT));
-            Answer answer = send(server, "POST", "", body);
+            Answer answer = server.send("POST", "", body);
             if (!answer.message().contains("initial_state")) return answer.good();
         }
-        return send(server, "PUT", "/" + Server.path(name) + "/config", config).good();
+        return server.send("PUT", "/" + Server.path(name) + "/config", config).good();
     }
 
     /** Returns the names of properties that differ. Their values may be secret. */
@@ -253,9 +240,9 @@ final class Connectors implements Kind {
     }
 
     /** Brings a connector to its state: running, paused or stopped. */
-    private void steer(Server server, String name, JsonNode status, String state, boolean isRecent) throws Exception {
+    private void steer(Connect server, String name, JsonNode status, String state, boolean isRecent) throws Exception {
         String path = "/" + Server.path(name);
-        String now = status.path("connector").path("state").asText("UNASSIGNED").toLowerCase(Locale.ROOT);
+        String now = Connect.state(status);
         if (now.equals("unassigned") || now.equals("restarting")) {
             report.await(name, "no worker runs it yet. Look at the logs of Connect if this lasts.");
             return;
@@ -265,17 +252,17 @@ final class Connectors implements Kind {
             String verb = Map.of("running", "/resume", "paused", "/pause", "stopped", "/stop")
                     .get(state);
             Change<Writer.Action> step =
-                    Change.update(now + " to " + state, () -> change(server, "PUT", path + verb, null));
+                    Change.update(now + " to " + state, () -> server.change("PUT", path + verb, null));
             if (writer.readingBack().change(name, step)) changes.put(name, System.nanoTime());
             return;
         }
-        String failure = state.equals("running") ? failure(status) : "";
+        String failure = state.equals("running") ? Connect.failure(status) : "";
         if (failure.isEmpty()) {
             if (isRecent) report.revisit(name);
             return;
         }
-        if (failure.contains(MIRROR_ADMIN)) {
-            report.await(name, OLD_WORKERS + ".");
+        if (failure.contains(Connect.MIRROR_ADMIN)) {
+            report.await(name, Connect.OLD_WORKERS + ".");
             return;
         }
         int times = restarts.merge(name, 1, Integer::sum);
@@ -288,27 +275,8 @@ final class Connectors implements Kind {
                     Outcome.CHANGED,
                     "restarted, because " + failure,
                     "be restarted, because " + failure,
-                    () -> change(server, "POST", path + "/restart?includeTasks=true&onlyFailed=true", null));
+                    () -> server.restartFailed(name));
             report.enforce(Set.of(name), () -> apply(name, restart));
         }
-    }
-
-    /** Returns why the connector or one of its tasks failed, or nothing. */
-    private static String failure(JsonNode status) {
-        String reason = reason("the connector", status.path("connector"));
-        for (JsonNode task : status.path("tasks")) {
-            if (reason.isEmpty()) reason = reason("task " + task.path("id").asText(), task);
-        }
-        return reason;
-    }
-
-    private static String reason(String name, JsonNode part) {
-        if (!part.path("state").asText().equals("FAILED")) return "";
-        String[] lines = part.path("trace").asText().split("\\R", -1);
-        String cause = lines[0];
-        for (String line : lines) {
-            if (line.startsWith("Caused by: ")) cause = line.substring(11);
-        }
-        return name + " failed: " + cause;
     }
 }

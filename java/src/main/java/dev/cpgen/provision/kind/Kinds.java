@@ -17,6 +17,14 @@ public final class Kinds {
                 Users.listed(state),
                 (writer, report, ledger) -> new Users(admin, client, state, writer.readingBack(), report, ledger));
         run.add(
+                "client",
+                state.clients,
+                (writer, report, ledger) -> new ClientIds(admin, state.clients, writer.readingBack()));
+        run.add(
+                "group",
+                state.groups,
+                (writer, report, ledger) -> new GroupConfigs(admin, state.groups, writer.readingBack()));
+        run.add(
                 "connector",
                 state.connectors,
                 (writer, report, ledger) -> new Connectors(state, client, writer, report, ledger));
@@ -24,6 +32,7 @@ public final class Kinds {
         run.add(
                 "statement",
                 state.statements,
-                (writer, report, ledger) -> new Statements(() -> Statements.consumer(client), state, writer, report));
+                (writer, report, ledger) ->
+                        new Statements(() -> Statements.consumer(client), run::isWaiting, state, writer, report));
     }
 }

@@ -7,6 +7,7 @@ import dev.cpgen.provision.state.Spec;
 import dev.cpgen.provision.state.User;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,15 +36,11 @@ final class Quotas {
     /** Returns the quotas of each principal. Some may be for one client id of the user only. */
     Map<String, Map<ClientQuotaEntity, Map<String, Double>>> existing() throws Exception {
         Map<String, Map<ClientQuotaEntity, Map<String, Double>>> users = new HashMap<>();
-        ClientQuotaFilterComponent all = ClientQuotaFilterComponent.ofEntityType(ClientQuotaEntity.USER);
-        admin.describeClientQuotas(ClientQuotaFilter.contains(List.of(all)))
-                .entities()
-                .get()
-                .forEach((entity, quotas) -> {
-                    String name = entity.entries().get(ClientQuotaEntity.USER);
-                    users.computeIfAbsent("User:" + (name == null ? "*" : name), none -> new HashMap<>())
-                            .put(entity, quotas);
-                });
+        read(admin, ClientQuotaEntity.USER).forEach((entity, quotas) -> {
+            String name = entity.entries().get(ClientQuotaEntity.USER);
+            users.computeIfAbsent("User:" + (name == null ? "*" : name), none -> new HashMap<>())
+                    .put(entity, quotas);
+        });
         return users;
     }
 
@@ -61,10 +58,8 @@ final class Quotas {
             if (isAbsent) {
                 now.forEach((entity, old) -> parts.add(alteration(entity, old, quotas, text)));
             } else {
-                // Kafka has quotas for all users that have none of their own.
-                String name = principal.equals("User:*") ? null : principal.substring(principal.indexOf(':') + 1);
-                ClientQuotaEntity entity = new ClientQuotaEntity(new HashMap<>());
-                entity.entries().put(ClientQuotaEntity.USER, name);
+                ClientQuotaEntity entity =
+                        entity(ClientQuotaEntity.USER, principal.substring(principal.indexOf(':') + 1));
                 ClientQuotaAlteration part = alteration(entity, now.getOrDefault(entity, Map.of()), quotas, text);
                 if (!part.ops().isEmpty()) parts.add(part);
             }
@@ -72,6 +67,22 @@ final class Quotas {
             Outcome outcome = isAbsent ? Outcome.DELETED : Outcome.CHANGED;
             changes.put(principal, new Change<>(outcome, "quotas: " + text, "change quotas: " + text, parts));
         }
+        alter(admin, writer, changes);
+    }
+
+    /** Returns the quotas of all entities that name a user, or a client id. */
+    static Map<ClientQuotaEntity, Map<String, Double>> read(Admin admin, String type) throws Exception {
+        ClientQuotaFilter filter = ClientQuotaFilter.contains(List.of(ClientQuotaFilterComponent.ofEntityType(type)));
+        return admin.describeClientQuotas(filter).entities().get();
+    }
+
+    /** `*` is Kafka's default entity, whose quotas hold for all that have none of their own. */
+    static ClientQuotaEntity entity(String type, String name) {
+        return new ClientQuotaEntity(Collections.singletonMap(type, name.equals("*") ? null : name));
+    }
+
+    static void alter(Admin admin, Writer writer, Map<String, Change<List<ClientQuotaAlteration>>> changes)
+            throws Exception {
         writer.change(changes, List::size, parts -> {
             Map<ClientQuotaEntity, KafkaFuture<Void>> answers =
                     admin.alterClientQuotas(Writer.flatten(parts)).values();
@@ -79,7 +90,7 @@ final class Quotas {
         });
     }
 
-    private static ClientQuotaAlteration alteration(
+    static ClientQuotaAlteration alteration(
             ClientQuotaEntity entity, Map<String, Double> old, Map<String, Double> quotas, StringJoiner text) {
         List<ClientQuotaAlteration.Op> operations = new ArrayList<>();
         quotas.forEach((name, value) -> {

@@ -15,11 +15,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -39,16 +42,28 @@ final class Statements implements Kind {
     /** ksqlDB takes every name behind `ksql.functions`, and passes the value on to a function that is called `cpgen`. */
     private static final String MARK = "ksql.functions.cpgen.statement";
 
+    /** Refusals that end when Schema Registry has started, or when a connector or the Job of a team has done its work. */
+    private static final Pattern NOT_YET = Pattern.compile(
+            "does not exist in the Schema Registry|Schema registry fetch for topic|Topic '.*' does not exist"
+                    + "|Kafka topic does not exist|Could not get (latest schema|subject names)|Could not register schema.*(Connect|timed out|No route)");
+
     private static final long PATIENCE = 60_000_000_000L;
     private static final int SHOWN = 80;
 
     private final Map<String, Statement> wanted;
     private final Map<String, Server> servers;
     private final Supplier<Consumer<byte[], byte[]>> consumers;
+    private final Predicate<String> isSectionWaiting;
     private final Writer writer;
     private final Report report;
 
-    Statements(Supplier<Consumer<byte[], byte[]>> consumers, State state, Writer writer, Report report) {
+    Statements(
+            Supplier<Consumer<byte[], byte[]>> consumers,
+            Predicate<String> isSectionWaiting,
+            State state,
+            Writer writer,
+            Report report) {
+        this.isSectionWaiting = isSectionWaiting;
         this.consumers = consumers;
         wanted = state.statements;
         servers = Server.all(state.ksql);
@@ -63,12 +78,6 @@ final class Statements implements Kind {
         own.put("isolation.level", "read_committed");
         own.put("allow.auto.create.topics", "false");
         return new KafkaConsumer<>(own, new ByteArrayDeserializer(), new ByteArrayDeserializer());
-    }
-
-    /** Statements are never deleted. */
-    @Override
-    public Set<String> existing() {
-        return Set.of();
     }
 
     /** Their marks are their record. */
@@ -156,6 +165,12 @@ final class Statements implements Kind {
         if (command != null)
             throw new Refusal(
                     "it has changed after it ran. Restore its text from Git, and add a statement at the end that changes the result");
+        // ksqlDB would take the columns of an older schema, or create the topic with its own settings.
+        for (String section : List.of("topics", "schemas")) {
+            if (!isSectionWaiting.test(section)) continue;
+            report.await(name, "the " + section + " of the values come first.");
+            return;
+        }
         Map<String, String> properties = new HashMap<>(statement.properties);
         properties.put(MARK, mark);
         Object request = Map.of("ksql", withQueryId(statement), "streamsProperties", properties);
@@ -182,7 +197,8 @@ final class Statements implements Kind {
                 "$1 WITH (QUERY_ID='CPGEN_" + statement.number + "') ");
     }
 
-    private static void check(Answer answer) {
+    private static void check(Answer answer) throws IOException {
+        if (!answer.isGood() && NOT_YET.matcher(answer.message()).find()) throw new IOException(answer.message());
         if (!answer.isGood() && answer.message().contains("with the same name already exists"))
             throw new Refusal(answer.message() + ". Write CREATE OR REPLACE to adopt it");
         for (JsonNode one : answer.good().body) {

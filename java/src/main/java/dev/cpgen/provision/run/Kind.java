@@ -4,8 +4,13 @@ import java.util.Set;
 
 /** The calls for one kind of entries, such as topics. {@link Selection} decides which entries they get. */
 public interface Kind {
-    /** Returns all entries that exist, by the names that they have in the state or would have there. */
-    Set<String> existing() throws Exception;
+    /**
+     * Returns all entries that exist, by the names that they have in the state or would have there. A kind whose entries
+     * are never deleted lists none.
+     */
+    default Set<String> existing() throws Exception {
+        return Set.of();
+    }
 
     /**
      * Compares entries with what exists, and changes what differs. It deletes those that the state does not list.

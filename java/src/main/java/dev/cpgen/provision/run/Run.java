@@ -101,6 +101,11 @@ public final class Run {
                         + " If all of them may go, write a higher number: " + String.join(", ", deletions.values()));
     }
 
+    /** True if an entry of a section, such as `topics`, is not done in this round. */
+    public boolean isWaiting(String section) {
+        return any(report -> report.section().equals(section) && report.isAnyWaiting());
+    }
+
     private boolean any(Predicate<Report> test) {
         return sections.stream().anyMatch(section -> test.test(section.report));
     }

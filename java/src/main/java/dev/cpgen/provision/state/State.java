@@ -15,6 +15,8 @@ public final class State {
     public Settings settings = new Settings();
     public Map<String, Topic> topics = new TreeMap<>();
     public Map<String, User> users = new TreeMap<>();
+    public Map<String, ClientId> clients = new TreeMap<>();
+    public Map<String, Group> groups = new TreeMap<>();
     public Map<String, Connector> connectors = new TreeMap<>();
     public Map<String, Schema> schemas = new TreeMap<>();
     /** Subjects of other scopes that `schemas` refer to. */
@@ -28,6 +30,8 @@ public final class State {
     void add(State other) {
         topics.putAll(other.topics);
         users.putAll(other.users);
+        clients.putAll(other.clients);
+        groups.putAll(other.groups);
         connectors.putAll(other.connectors);
         schemas.putAll(other.schemas);
         referencedSchemas.putAll(other.referencedSchemas);

@@ -87,7 +87,7 @@ final class ServersTest {
         run.add(
                 "statement",
                 state.statements,
-                (writer, report, ledger) -> new Statements(this::commandTopic, state, writer, report));
+                (writer, report, ledger) -> new Statements(this::commandTopic, run::isWaiting, state, writer, report));
         Snapshot snapshot = new Snapshot(state, null, 1, true);
         if (!run.round(snapshot, false)) assertTrue(run.round(snapshot, true));
         return run.finish();
@@ -183,6 +183,32 @@ final class ServersTest {
         insert(error("Query ID 'CPGEN_1' already exists."));
         assertTrue(run(Mode.APPLY), lines::toString);
         assertTrue(lines.get(0).startsWith("statement 1 waits: another run has sent it"), lines::toString);
+        assertEquals(1, commands.size());
+    }
+
+    @Test
+    void aStatementIsNotSentWhileASchemaWaits() throws Exception {
+        insert(List.of());
+        Map<String, ?> first = Map.of("version", 1, "schema", "listed");
+        subject(first, first);
+        Function<JsonNode, Object> started = answers.put("GET /subjects", request -> Map.of("error_code", 50301));
+        assertFalse(run(Mode.APPLY));
+        assertTrue(lines.contains("statement 1 waits: the schemas of the values come first."), lines::toString);
+        assertEquals(0, commands.size());
+        answers.put("GET /subjects", started);
+        assertTrue(run(Mode.APPLY), lines::toString);
+        assertEquals(1, commands.size());
+    }
+
+    @Test
+    void aStatementWaitsForTheSchemaOfAnotherJob() throws Exception {
+        insert(List.of());
+        Function<JsonNode, Object> stores = answers.get("POST /ksql");
+        answers.put("POST /ksql", request -> {
+            answers.put("POST /ksql", stores);
+            return error("Schema for message values on topic 'c' does not exist in the Schema Registry.");
+        });
+        assertTrue(run(Mode.APPLY), lines::toString);
         assertEquals(1, commands.size());
     }
 
