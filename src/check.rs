@@ -30,6 +30,12 @@ impl Checked {
         self
     }
 
+    /// Changes the objects in a way that no check depends on.
+    pub(crate) fn edit(mut self, change: impl Fn(&mut Object)) -> Checked {
+        self.manifests.objects_mut().iter_mut().for_each(change);
+        self
+    }
+
     /// Adds an object that is not for the API server but for another tool.
     pub fn with(mut self, object: Object) -> Checked {
         self.manifests.push(object);

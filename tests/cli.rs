@@ -265,15 +265,10 @@ fn show_only_takes_a_component_a_file_or_an_object() {
     assert_eq!(names(&["kafka/statefulset.yaml"]), "statefulset.apps/cp-kafka\n");
     assert_eq!(names(&["StatefulSet/cp-kafka"]), "statefulset.apps/cp-kafka\n");
     assert_eq!(names(&["statefulset/cp-kafka"]), "statefulset.apps/cp-kafka\n");
-    assert!(
-        names(&["rest-proxy"])
-            .lines()
-            .filter(|name| !name.contains("cp-rest-proxy"))
-            .eq(["configmap/cp-shared-scripts"])
-    );
+    assert!(names(&["rest-proxy"]).lines().all(|name| name.contains("cp-rest-proxy")));
     let two = names(&["rest-proxy", "kafka/service.yaml"]);
     assert_eq!(two.lines().count(), names(&["rest-proxy"]).lines().count() + 1);
-    // The flag only leaves objects out; it does not change any.
+    // The flag changes no workload.
     let (all, one) = (
         ok(folder.run(&["render", "-f", "/dev/null"])),
         ok(folder.run(&["render", "-f", "/dev/null", "-s", "kafka/statefulset.yaml"])),

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::provisioning::{job, parts};
 use crate::support::instance::Instance;
-use crate::support::platform::{Objects, merged, mistaken};
+use crate::support::platform::{Objects, merged, mistaken, refused};
 
 fn platform(more: Value) -> Objects {
     let config = json!({ "connector.class": "JdbcSink", "topics": "orders", "tasks.max": 2 });
@@ -141,5 +141,24 @@ fn mistakes_are_found_where_they_are() {
     for (values, at, rule) in MISTAKES {
         let messages = mistaken(values, at, rule);
         assert!(!messages.contains("geheim"), "{messages}");
+    }
+}
+
+#[test]
+fn a_request_for_offsets_reaches_the_job_unless_connect_would_refuse_it() {
+    let entry =
+        json!({ "partition": { "kafka_topic": "orders", "kafka_partition": 0 }, "offset": { "kafka_offset": 7 } });
+    let own = json!({ "restartOnFailure": true, "offsets": { "id": "1", "set": [entry] } });
+    let sink = &parts(&platform(json!({ "connectors": { "sink": own } })))[0]["connectors"]["sink"];
+    assert_eq!(merged(sink, &own), *sink);
+    for request in [
+        json!({ "id": "1" }),
+        json!({ "id": "1", "reset": true, "set": [entry] }),
+        json!({ "id": "1", "set": [merged(&entry, &json!({ "offset": { "kafka_offset": -1 } }))] }),
+        json!({ "id": "1", "set": [{ "partition": entry["partition"] }] }),
+    ] {
+        let values =
+            json!({ "connectors": { "a": { "config": { "connector.class": "JdbcSink" }, "offsets": request } } });
+        assert!(refused(&values).contains("[offset-request]"), "{request}");
     }
 }

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::provisioning::parts;
 use crate::support::platform::{Objects, cpgen, merged};
 
 /// Expects `unwired-client` with these words, and none after the correction.
@@ -34,43 +35,138 @@ fn a_list_of_reporters_keeps_jmx() {
     }
 }
 
+fn strict(more: Value) -> Value {
+    merged(&json!({ "name": "orders", "namespace": "s", "security": { "mode": "strict" } }), &more)
+}
+
 #[test]
-fn tiered_storage_needs_a_listener_and_its_credentials() {
+fn tiered_storage_connects_as_brokers_do_unless_the_user_wires_it() {
+    const CLIENT: &str = "rlmm.config.remote.log.metadata.common.client.";
     let on = |listener: &str| {
-        json!({ "kafka": { "config": {
+        strict(json!({ "kafka": { "config": {
             "remote.log.storage.system.enable": true,
             "remote.log.storage.manager.class.name": "com.example.Store",
             "remote.log.metadata.manager.listener.name": listener,
-        } } })
+        } } }))
     };
-    is_unwired(&on("PLAINTEXT"), "write `REPLICATION`", &on("REPLICATION"));
-    for (listener, missing) in [
-        ("INTERNAL", "ssl.truststore.location, sasl.mechanism, sasl.jaas.config"),
-        ("REPLICATION", "ssl.truststore.location, ssl.keystore.key"),
-    ] {
-        let entry = |name| {
-            (
-                format!("rlmm.config.remote.log.metadata.common.client.{name}"),
-                json!({ "secret": "tiering", "key": name }),
-            )
-        };
-        let correction = json!({ "kafka": { "configFromSecrets": missing.split(", ").map(entry).collect::<Value>() } });
-        is_unwired(&merged(&on(listener), &json!({ "security": { "mode": "strict" } })), missing, &correction);
+    for listener in ["PLAINTEXT", "INTERNAL"] {
+        is_unwired(&on(listener), "uses `REPLICATION`", &on("REPLICATION"));
+        let objects = Objects::of(&on(listener));
+        let file = |name| objects.file("orders-kafka-config", name);
+        assert!(file("server.properties").contains("manager.listener.name=REPLICATION\n"));
+        assert!(file("server.properties").contains(&format!("\n{CLIENT}security.protocol=SSL\n")));
+        assert!(file("log4j2.properties").contains("TopicBasedRemoteLogMetadataManager"));
+        assert!(
+            objects
+                .pod("orders-kafka")
+                .to_string()
+                .contains(&format!("orders-node-tls/tls.key/{CLIENT}ssl.keystore.key"))
+        );
+    }
+    let from_secrets = |names: &str| {
+        let entry = |name| (format!("{CLIENT}{name}"), json!({ "secret": "tiering", "key": name }));
+        json!({ "kafka": { "configFromSecrets": names.split(", ").map(entry).collect::<Value>() } })
+    };
+    for (listener, missing) in [("INTERNAL", "sasl.mechanism, sasl.jaas.config"), ("REPLICATION", "ssl.keystore.key")] {
+        let half = merged(&on(listener), &from_secrets("ssl.truststore.location"));
+        is_unwired(&half, missing, &from_secrets(missing));
+        assert!(!Objects::of(&half).file("orders-kafka-config", "server.properties").contains(CLIENT));
     }
 }
 
 #[test]
-fn a_converter_of_a_connector_needs_the_ca_of_the_registry() {
-    const STORE: &str = "/tmp/stores/value.converter.schema.registry.truststore.jks";
-    let with = |config: Value| json!({ "namespace": "s", "security": { "mode": "strict" }, "connectors": { "out": { "config": config } } });
-    let values = with(json!({
-        "connector.class": "FileStreamSink",
-        "topics": "a",
-        "value.converter": "io.confluent.connect.avro.AvroConverter",
-        "value.converter.schema.registry.url": "https://cp-schema-registry.s.svc.cluster.local:8081",
-    }));
-    is_unwired(&values, STORE, &with(json!({ "value.converter.schema.registry.ssl.truststore.location": STORE })));
-    is_unwired(&values, STORE, &with(json!({ "value.converter.schema.registry.url": "https://sr.example.com" })));
+fn a_reporter_needs_the_protocol_of_its_listener() {
+    let config = |name: &str, value: &str| json!({ "kafka": { "config": { name: value } } });
+    is_unwired(
+        &strict(config("own.bootstrap.servers", "localhost:9092")),
+        "SASL_SSL",
+        &config("own.security.protocol", "SASL_SSL"),
+    );
+    let listed = strict(config("metric.reporters", "com.linkedin.CruiseControlMetricsReporter"));
+    is_unwired(&listed, "cruise.control", &config("cruise.control.metrics.reporter.security.protocol", "SSL"));
+}
+
+#[test]
+fn a_converter_of_a_connector_gets_the_ca_and_login_of_only_the_platforms_registry() {
+    const URL: &str = "value.converter.schema.registry.url";
+    let own = json!({ "connector.class": "FileStreamSink", "topics": "a", "value.converter": "io.confluent.connect.avro.AvroConverter" });
+    let rendered = |more: &Value| {
+        let objects = Objects::of(&strict(json!({ "connectors": { "out": { "config": merged(&own, more) } } })));
+        let has_login = objects.pod("orders-connect").to_string().contains("/etc/cpgen/connector-secrets");
+        (parts(&objects)[0]["connectors"]["out"]["config"].clone(), has_login)
+    };
+    let wiring = json!({
+        URL: "https://orders-schema-registry.s.svc.cluster.local:8081",
+        "value.converter.schema.registry.ssl.truststore.location": "/tmp/stores/value.converter.schema.registry.truststore.jks",
+        "value.converter.basic.auth.credentials.source": "USER_INFO",
+        "value.converter.basic.auth.user.info": "${cpgen:/etc/cpgen/connector-secrets/orders-schema-registry-users:clients}",
+    });
+    for more in [json!({}), json!({ URL: wiring[URL] }), json!({ URL: "http://orders-schema-registry:8081" })] {
+        assert_eq!(rendered(&more), (merged(&own, &wiring), true), "{more}");
+    }
+    for more in [
+        json!({ URL: "https://orders-schema-registry.example.com" }),
+        json!({ "value.converter": "org.apache.kafka.connect.json.JsonConverter" }),
+        merged(&wiring, &json!({ "value.converter.basic.auth.user.info": "${file:/own:login}" })),
+    ] {
+        assert_eq!(rendered(&more), (merged(&own, &more), false), "{more}");
+    }
+}
+
+const TOKENS: &str = "https://login.example.com/token";
+
+fn external(more: Value) -> Value {
+    let kafka = json!({ "bootstrap": "kafka.example.com:9098", "tls": {} });
+    merged(
+        &json!({ "external": { "kafka": kafka }, "connect": { "groupId": "g" }, "ksql": { "serviceId": "s" }, "topics": { "a": {} } }),
+        &more,
+    )
+}
+
+fn oauth() -> Value {
+    json!({ "authentication": { "custom": { "mechanism": "OAUTHBEARER", "secret": "oauth", "tokenUrl": TOKENS } } })
+}
+
+#[test]
+fn every_client_may_call_its_token_url() {
+    let option = format!("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls={TOKENS}");
+    let allows = |workload: &Value| workload["spec"].to_string().contains(&option);
+    let values = external(json!({ "external": { "kafka": oauth() } }));
+    let objects = Objects::of(&values);
+    assert!(objects.workloads().chain(objects.of_kind("Job")).all(allows));
+    assert!(
+        objects
+            .file("cp-connect-config", "connect-distributed.properties")
+            .contains(&format!("\nproducer.sasl.oauthbearer.token.endpoint.url={TOKENS}\n"))
+    );
+    // There a list would forbid the URLs of connectors.
+    assert!(!Objects::of(&merged(&values, &json!({ "platform": { "version": "7.9.2" } }))).workloads().any(allows));
+
+    let source = merged(&oauth(), &json!({ "bootstrap": "east.example.com:9093", "tls": {} }));
+    assert!(allows(Objects::of(&json!({ "mirrors": { "east": { "source": source } } })).workload("cp-connect")));
+    let by_hand = external(json!({ "provisioning": { "config": { "sasl.oauthbearer.token.endpoint.url": TOKENS } } }));
+    assert!(Objects::of(&by_hand).of_kind("Job").any(allows));
+    let config = json!({ "connector.class": "a.B", "producer.override.sasl.oauthbearer.token.endpoint.url": TOKENS });
+    is_unwired(
+        &json!({ "connectors": { "a": { "config": config } } }),
+        &option,
+        &json!({ "connect": { "jvmOptions": [option] } }),
+    );
+}
+
+#[test]
+fn a_login_of_one_component_does_not_reach_the_others() {
+    let values = external(
+        json!({ "connect": { "config": { "security.protocol": "SASL_SSL", "sasl.mechanism": "OAUTHBEARER" } } }),
+    );
+    is_unwired(&values, "ksql, provisioning, restProxy, schemaRegistry", &json!({ "external": { "kafka": oauth() } }));
+}
+
+#[test]
+fn a_consumer_of_one_rest_proxy_gets_the_host_that_it_asked() {
+    assert_eq!(Objects::of(&strict(json!({}))).file("orders-rest-proxy-config", "pod.properties"), "id={pod}\n");
+    let several = cpgen(&["render", "-f", "-"], &strict(json!({ "restProxy": { "replicas": 2 } })).to_string());
+    assert!(several.code == 0 && several.messages.contains("[exposed-consumers]"), "{}", several.messages);
 }
 
 #[test]

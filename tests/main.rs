@@ -60,6 +60,7 @@ mod security;
 mod server_properties;
 mod set_flags;
 mod shared_scripts;
+mod startup;
 mod statements;
 mod status;
 mod support;

@@ -104,3 +104,25 @@ fn a_class_that_nothing_provides_gets_a_warning() {
     assert!(!warns(postgres, &plugin) && !warns("FileStreamSource", &json!({})));
     assert!(!warns(postgres, &json!({ "image": { "repository": "own" } })));
 }
+
+#[test]
+fn nodes_have_their_plugins_on_the_class_path_and_requirements_list_the_downloads() {
+    let plugins = json!({ "opa": { "url": "https://example.com/opa.jar", "checksum": sum() } });
+    let kafka = json!({ "plugins": plugins, "pools": { "big": { "nodeIds": { "first": 100 } } }, "config": { "metric.reporters": "com.example.Reporter" } });
+    let values = json!({ "kafka": kafka, "kraft": { "plugins": plugins, "env": { "CLASSPATH": "/own/*" } } });
+    let objects = Objects::of(&values);
+    for (name, own) in [("cp-kafka", ""), ("cp-kafka-big", ""), ("cp-kraft", "/own/*:")] {
+        let pod = objects.pod(name);
+        assert_eq!(named(&pod["initContainers"], "install-plugins")["args"][1], "flat");
+        assert_eq!(named(&pod["containers"][0]["env"], "CLASSPATH")["value"], format!("{own}/opt/cpgen/plugins/*"));
+    }
+    let run = cpgen(&["show", "requirements", "-f", "-"], &values.to_string());
+    assert!(!run.messages.contains("missing-class"), "{}", run.messages);
+    assert!(
+        run.text.lines().any(|line| line.starts_with("Download")
+            && line.contains("opa.jar")
+            && line.ends_with("kraft, kafka, kafka-big")),
+        "{}",
+        run.text
+    );
+}

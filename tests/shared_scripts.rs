@@ -31,8 +31,18 @@ fn presets_have_the_shared_scripts_once_and_kubectl_applies_them_first() {
         let files = fs::read_to_string(project(&format!("charts-out/{profile}/.cpgen-manifest"))).unwrap();
         assert_eq!(files.lines().min(), Some("common/configmap-scripts.yaml"), "{profile}");
     }
+}
+
+#[test]
+fn a_component_can_be_applied_and_deleted_alone() {
     let alone = Objects::by(&["render", "-f", "-", "-o", "json", "--show-only", "kafka"], "{}");
-    assert_eq!(copies(&alone), ["cp-shared-scripts"]);
+    assert_eq!(copies(&alone), ["cp-kafka-config"]);
+    assert_eq!(alone.workload("cp-kafka"), Objects::of(&json!({})).workload("cp-kafka"));
+    assert_eq!(named(&alone.pod("cp-kafka")["volumes"], "shared-scripts")["configMap"]["optional"], true);
+    let running = Running::new(alone.workload("cp-kafka"));
+    let empty = json!({ "kind": "ConfigMap", "metadata": { "name": "cp-shared-scripts" }, "data": {} });
+    running.mount(&Objects([alone.0.clone(), vec![empty]].concat()));
+    assert!(running.run("config/start.sh").unwrap().starts_with("kafka-server-start"));
 }
 
 #[test]

@@ -234,3 +234,17 @@ fn a_provider_can_manage_the_logins() {
     let head = format!("external: {}", values["external"]);
     mistaken(&format!("{head}\nusers: {{ a: {{ quotas: {{}} }} }}"), "quotas", "managed-logins");
 }
+
+#[test]
+fn client_quotas_and_groups_alone_get_a_job() {
+    let state =
+        |section: &str, entries: Value| parts(&Objects::of(&json!({ "name": "orders", section: entries }))).remove(0);
+    let quotas = state("clientQuotas", json!({ "*": { "producerByteRate": "1Ki" }, "old": {} }));
+    assert_eq!(
+        quotas["clients"],
+        json!({ "*": { "quotas": { "producer_byte_rate": 1024 } }, "old": { "quotas": {} } })
+    );
+    let groups = json!({ "workers": { "config": { "share.auto.offset.reset": "by_duration:PT1H" } } });
+    assert_eq!(state("groups", groups.clone())["groups"], groups);
+    mistaken("groups: { a: { config: { group.share.session.timeout.ms: 50000 } } }", "50000", "unknown-property");
+}

@@ -376,6 +376,9 @@ kraft:
       authentication: null
   # Name of the listener that brokers and controllers dial.
   listener: controller
+  # Jars for the class path of controllers, as in `kafka.plugins`. Controllers run authorizers and topic
+  # policies.
+  plugins: {}
   # Controller ids (`node.id`).
   nodeIds:
     # Id of the first broker or controller; the others get the next ids. Brokers and controllers must have
@@ -690,6 +693,9 @@ kafka:
   clientListener: internal
   # Authorization with ACLs. Unset: everybody who can connect may do everything.
   authorization: null
+  # Jars that each broker installs on its class path before it starts, by name: `{ url: URL, checksum:
+  # sha256:... }`. They can be reporters, authorizers or tiered storage.
+  plugins: {}
   # Settings for single brokers, by broker id.
   brokers: {}
   # Further StatefulSets of nodes, by name. They inherit the settings of this section. With pools, `replicas`
@@ -2046,6 +2052,14 @@ topics: {}
 # is.
 users: {}
 
+# Quotas by `client.id`, for clients whose user has none. `*` is the default for all client ids. `{}` removes
+# the quotas, and an id that is not listed stays as it is.
+clientQuotas: {}
+
+# The properties of groups, by `group.id`. From Confluent Platform 8.0 on. A group that is not listed stays as
+# it is.
+groups: {}
+
 # The connectors, by name. A connector that is not listed stays as it is.
 connectors: {}
 
@@ -2091,13 +2105,14 @@ provisioning:
   foreignGrants: warn
   # The pod that applies a revert of the values, and a new password in a Secret.
   watcher:
-    # Deploy it. `false`: a revert and a new password take effect only when a Job runs.
+    # Deploy it. `false`: a revert and a new password take effect only when a Job runs, and `restartOnFailure`
+    # has no effect.
     enabled: true
     # CPU and memory.
     resources:
       # Resources that are reserved on the node. The memory request defaults to the limit.
       requests:
-        cpu: 10m
+        cpu: 100m
       # Maximum that the container may use. There is no CPU limit by default, because throttling increases
       # latency.
       limits:

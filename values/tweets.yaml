@@ -53,6 +53,11 @@ connect:
         capabilities: { drop: [ALL] }
       volumeMounts: [{ name: samples, mountPath: /samples }]
 
+topics:
+  tweets: { partitions: 1 }
+  tweets-about-kafka: { partitions: 1 }
+  tweets-by-author: { partitions: 1, config: { cleanup.policy: compact } }
+
 connectors:
   tweets:
     config:
@@ -60,8 +65,6 @@ connectors:
       # Connect remembers its position in each file. A new pod starts with an empty file, so that needs a new name.
       file: /samples/${env:HOSTNAME}.json
       topic: tweets
-      topic.creation.default.partitions: 1
-      topic.creation.default.replication.factor: 1
 
 ksql:
   mode: headless
@@ -72,7 +75,7 @@ ksql:
   queries:
     inline: |
       CREATE STREAM tweets (id BIGINT, created_at VARCHAR, text VARCHAR, user STRUCT<screen_name VARCHAR>)
-        WITH (KAFKA_TOPIC = 'tweets', VALUE_FORMAT = 'JSON', PARTITIONS = 1);
+        WITH (KAFKA_TOPIC = 'tweets', VALUE_FORMAT = 'JSON');
 
       CREATE STREAM tweets_about_kafka WITH (KAFKA_TOPIC = 'tweets-about-kafka') AS
         SELECT id, created_at, user->screen_name AS author, text

@@ -5,6 +5,7 @@ pub(crate) mod accept;
 mod entries;
 mod leftovers;
 mod mirrors;
+mod offsets;
 mod permissions;
 mod pruned;
 pub(crate) mod replication;
@@ -39,6 +40,7 @@ pub fn assess(old: Vec<Object>, new: Vec<Object>, minor: Minor) -> (Diff, Findin
     risks.extend(teams::risks(&states));
     risks.extend(leftovers::risks(&states, &diff.outcomes));
     risks.extend(mirrors::risks(&states));
+    risks.extend(offsets::risks(entries("connectors")));
     risks.extend(permissions::risks(before(), entries("users")));
     let (refused, unchecked) = schemas::judge(after(), entries("schemas"));
     risks.extend(refused);

@@ -24,6 +24,7 @@ const REGISTRY: [(Class, &[&str]); 6] = [
         Class::Intended,
         &[
             "access-stays",
+            "changed-offsets",
             "changed-statement",
             "cleanup-policy",
             "connect-identity",

@@ -11,18 +11,18 @@ use crate::chart::{self, Chart};
 use crate::check::{Checked, check};
 use crate::cli::{Format, Input, Render};
 use crate::emit;
-use crate::manifest::{Manifests, Object};
+use crate::manifest::Manifests;
 use crate::model::{Platform, RUNNER, SyncTool, Values};
 use crate::pipeline;
-use crate::pipeline::sharing::{is_shared_scripts, mounts_shared_scripts};
-use crate::render::{self, Templates};
+use crate::pipeline::sharing::{is_shared_scripts, restore_copies};
+use crate::render::Templates;
 use crate::values::{Tree, nearest};
 
-/// Parses the templates in the background, while the values are read. The current thread joins the thread pool, because handing
+/// Prepares the build in the background, while the values are read. The current thread joins the thread pool, because handing
 /// work over to other threads costs more than it saves.
 fn warm() {
     if ThreadPoolBuilder::new().use_current_thread().build_global().is_ok() {
-        rayon::spawn(render::parse);
+        rayon::spawn(pipeline::prepare);
     }
 }
 
@@ -38,7 +38,7 @@ pub fn run(args: &Render, output: &mut Output) -> Result<(), Failure> {
     let tree = input::tree(&input, &mut findings)?;
     let (platform, checked) = judged(&tree, &input, &templates, &exceptions::read(&args.exceptions)?, &mut findings)?;
     let checked = with_runner(checked, &platform, &input, &templates)?;
-    let checked = with_kustomization(only(checked, &args.show_only)?, &platform, args)?;
+    let checked = with_kustomization(only(checked, &args.show_only, &templates)?, &platform, args)?;
     output.warn(findings);
     if let Some(folder) = &args.chart {
         return write_chart(&checked, &platform, folder, output);
@@ -129,7 +129,7 @@ pub fn with_kustomization(checked: Checked, platform: &Platform, args: &Render) 
 }
 
 /// Keeps the objects that `--show-only` names.
-fn only(checked: Checked, wanted: &[String]) -> Result<Checked, Failure> {
+fn only(checked: Checked, wanted: &[String], templates: &Templates) -> Result<Checked, Failure> {
     if wanted.is_empty() {
         return Ok(checked);
     }
@@ -147,11 +147,13 @@ fn only(checked: Checked, wanted: &[String]) -> Result<Checked, Failure> {
             return Err(wrong_flag("--show-only", format!("nothing that is rendered is called `{what}`"), fix));
         }
     }
-    // A whole component comes with the scripts that its pods need, so that it can be applied alone.
-    let is_whole = |object: &&Object| wanted.iter().any(|what| what == object.component());
-    let needs_scripts = checked.objects().iter().filter(is_whole).any(mounts_shared_scripts);
-    Ok(checked
-        .only(|object| wanted.iter().any(|what| object.is_called(what)) || needs_scripts && is_shared_scripts(object)))
+    let shared = checked.objects().iter().find(|object| is_shared_scripts(object)).cloned();
+    let selection = checked.only(|object| wanted.iter().any(|what| object.is_called(what)));
+    // A selection may go to `kubectl apply` or `kubectl delete`, so it neither needs nor has the scripts of other components.
+    Ok(match shared.filter(|_| !selection.objects().iter().any(is_shared_scripts)) {
+        Some(shared) => selection.edit(|object| restore_copies(object, &shared, templates)),
+        None => selection,
+    })
 }
 
 /// Tells the user at once why the command does not continue.

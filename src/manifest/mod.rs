@@ -28,5 +28,6 @@ pub use order::sort;
 pub use patch::Patch;
 #[doc(hidden)]
 pub use reference::ObjectRef;
+pub(crate) use script::split_ahead;
 
 pub use crate::moved::in_manifest::*;

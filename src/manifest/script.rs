@@ -22,7 +22,7 @@ impl Piece {
 
 /// How code can run other code.
 struct Uses {
-    /// Where it has words, which may be names of functions.
+    /// Where each of its words first stands. They may be names of functions.
     words: Vec<Range<usize>>,
     /// The names of the files that it sources.
     sourced: Vec<String>,
@@ -32,9 +32,9 @@ struct Uses {
 impl Uses {
     fn of(code: &str) -> Uses {
         let mut uses = Uses { words: Vec::new(), sourced: Vec::new(), has_eval: false };
-        let mut start = 0;
+        let (mut start, mut seen) = (0, BTreeSet::new());
         for word in code.as_bytes().split(|byte| !is_of_name(char::from(*byte))) {
-            uses.words.extend((!word.is_empty()).then_some(start..start + word.len()));
+            uses.words.extend((!word.is_empty() && seen.insert(word)).then_some(start..start + word.len()));
             start += word.len() + 1;
         }
         let may_run_code = |text: &&str| text.contains('.') || text.contains("source") || text.contains("eval");
@@ -68,6 +68,11 @@ fn known_pieces(text: &str) -> Arc<[Piece]> {
     }
     cache.insert(text.to_owned(), pieces.clone());
     pieces
+}
+
+/// Splits a script now. Otherwise that happens when the first checksum needs it.
+pub(crate) fn split_ahead(text: &str) {
+    known_pieces(text);
 }
 
 /// Returns the code of each of `scripts` (file name and text) that they or the `commands` of containers can reach.

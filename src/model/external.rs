@@ -1,13 +1,19 @@
 //! Checks the addresses of components outside the platform. Start scripts read them as lists with one address per line,
 //! so each must be valid.
 
+use std::collections::BTreeSet;
+
 use kube_verdict::source::{Findings, excerpt};
 
+use super::component::COMPONENTS;
 use super::part::format::{is_address, is_host};
 use super::part::sasl::CustomLogin;
 use super::part::secret::SecretKey;
-use super::resolved::{Context, HttpServer, Security, Tls, check_mechanisms, check_reference};
+use super::resolved::{
+    Context, HttpServer, Instance, Security, Tls, UNWIRED_CLIENT, check_mechanisms, check_reference, is_allowable,
+};
 use super::section::{ExternalKafka, ExternalKsql, ExternalUrl};
+use crate::values::Node;
 
 /// Reports addresses that cannot be valid.
 pub fn check(context: &Context, findings: &mut Findings) {
@@ -50,6 +56,34 @@ pub fn check(context: &Context, findings: &mut Findings) {
             let path = ["external", key, field];
             check_reference(context, &path, ("secret", &at.secret), &[("key", &at.key)], findings);
         }
+    }
+}
+
+/// Warns if the login to an external Kafka stands in the `config` of some components, and others have none.
+pub(crate) fn check_logins(context: &Context, instances: &[Instance], findings: &mut Findings) {
+    if !context
+        .facts
+        .kafka
+        .as_ref()
+        .is_some_and(|kafka| kafka.external && !kafka.security.protocol().starts_with("SASL"))
+    {
+        return;
+    }
+    let mechanism = |section: &'static str| match &context.tree.get(&[section, "config"])?.node {
+        Node::Map(config) => Some([section, "config", config.keys().find(|name| name.ends_with("sasl.mechanism"))?]),
+        _ => None,
+    };
+    let clients = COMPONENTS
+        .iter()
+        .filter(|one| !one.client_prefixes.is_empty() && instances.iter().any(|pods| pods.component == one.name));
+    // All programs of cpgen take the settings of `provisioning`.
+    let sections: BTreeSet<&str> =
+        clients.map(|one| if one.interfaces.is_some() { one.key } else { "provisioning" }).collect();
+    let lacking: Vec<&str> = sections.iter().copied().filter(|section| mechanism(section).is_none()).collect();
+    if let Some(path) = sections.into_iter().find_map(mechanism).filter(|_| !lacking.is_empty()) {
+        let sentence = format!("this login does not reach the clients of {}", lacking.join(", "));
+        let fix = "move it to `external.kafka.authentication`, which all clients of the platform get";
+        context.warning(findings, UNWIRED_CLIENT, &path, sentence, fix);
     }
 }
 
@@ -115,6 +149,15 @@ fn check_custom(context: &Context, path: &[&str], custom: &CustomLogin, findings
                 "write the class alone; a JAAS line with options goes into `secret`",
             );
         }
+    }
+    let is_token_url =
+        custom.mechanism == "OAUTHBEARER" && is_url(&custom.token_url) && is_allowable(&custom.token_url);
+    if !custom.token_url.is_empty() && !is_token_url {
+        report(
+            "tokenUrl",
+            "`tokenUrl` is one URL, and only for OAUTHBEARER",
+            "copy `token_endpoint` from `ISSUER/.well-known/openid-configuration`",
+        );
     }
     if custom.jars.as_ref().is_some_and(|jars| jars.sources().len() != 1) {
         report("jars", "jars come from one volume", "set `image` or `persistentVolumeClaim`");

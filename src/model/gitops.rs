@@ -24,7 +24,7 @@ pub struct Gitops {
 pub struct Runner {
     /// The tool that applies the manifests.
     pub tool: SyncTool,
-    /// An image with kubectl and the version of cpgen that renders: `registry.example.com/cpgen:0.2.0-runner`.
+    /// An image with kubectl and the version of cpgen that renders: `registry.example.com/cpgen:0.3.0-runner`.
     pub image: ImageReference,
 }
 

@@ -3,6 +3,7 @@
 
 pub(crate) mod binding;
 pub mod component;
+mod converters;
 pub(crate) mod external;
 mod gitops;
 pub mod mirror;

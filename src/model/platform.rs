@@ -1,12 +1,15 @@
+use std::borrow::Cow;
+
 use indexmap::IndexMap;
 use kube_verdict::schema::Minor;
 use kube_verdict::source::{Findings, Place};
+use rayon::prelude::*;
 use serde::{Serialize, Serializer};
 
 use super::binding::{self, BindingSecret};
 use super::component::kraft::{Kraft, Quorum};
 use super::component::zookeeper::Zookeeper;
-use super::component::{COMPONENTS, mirroring, operations};
+use super::component::{COMPONENTS, Component, mirroring, operations};
 use super::gitops::{self, ResolvedRunner};
 use super::part::version::{NEWER_KUBERNETES, newer_kubernetes};
 use super::resolved::{
@@ -122,15 +125,21 @@ pub(crate) fn resolve_planned(
     mirror::check(&context, &mut of_mirrors);
     // The connectors of a wrong mirror would repeat its errors.
     let kafka = context.facts.kafka.as_ref().filter(|_| !values.mirrors.is_empty() && !of_mirrors.has_errors());
-    let expanded = kafka.map(|kafka| mirror::expand(values, kafka));
-    let context = Context { values: expanded.as_ref().unwrap_or(values), ..context };
+    let mut expanded = kafka.map_or(Cow::Borrowed(values), |kafka| Cow::Owned(mirror::expand(values, kafka)));
+    super::converters::wire(&mut expanded, &context.facts);
+    let context = Context { values: &expanded, ..context };
     findings.extend(of_mirrors);
     let mut instances = Vec::new();
     // Images of the enterprise edition count as licensed, whichever components are deployed.
     let mut needs_license = values.platform.edition == Edition::Enterprise;
-    for component in COMPONENTS {
-        let mut deployed = (component.resolve)(&context, findings);
+    let resolve = |component: &'static Component| {
+        let mut found = Findings::default();
+        let mut deployed = (component.resolve)(&context, &mut found);
         deployed.iter_mut().for_each(|instance| protect(&context, component, instance));
+        (component, deployed, found)
+    };
+    for (component, deployed, found) in COMPONENTS.par_iter().map(resolve).collect::<Vec<_>>() {
+        findings.extend(found);
         needs_license |= !deployed.is_empty() && component.license == License::Always;
         instances.extend(deployed);
     }
@@ -145,6 +154,7 @@ pub(crate) fn resolve_planned(
     });
     instances.extend(job);
     let scale_guard = operations::guard(&context, &mut instances, findings);
+    external::check_logins(&context, &instances, findings);
     surroundings::check(&context, findings);
     surroundings::join_mesh(&context, &mut instances);
     // A plan can rebalance an external Kafka, and needs nothing else for it.

@@ -12,7 +12,7 @@ use super::component::kafka::Kafka;
 use super::component::kraft::Kraft;
 use super::component::ksql::Ksql;
 use super::component::monitoring::Monitoring;
-use super::component::provisioning::{Connector, Loaded, Provisioning, Schema, Team, Topic, User};
+use super::component::provisioning::{Connector, Group, Loaded, Provisioning, Quotas, Schema, Team, Topic, User};
 use super::component::rest_proxy::RestProxy;
 use super::component::schema_registry::SchemaRegistry;
 use super::component::zookeeper::Zookeeper;
@@ -68,6 +68,11 @@ pub struct Values {
     pub topics: IndexMap<String, Topic>,
     /// The users, by name: `shop`, or the subject of a certificate: `CN=shop`. A user that is not listed stays as it is.
     pub users: IndexMap<String, User>,
+    /// Quotas by `client.id`, for clients whose user has none. `*` is the default for all client ids. `{}` removes the quotas, and an
+    /// id that is not listed stays as it is.
+    pub client_quotas: IndexMap<String, Quotas>,
+    /// The properties of groups, by `group.id`. From Confluent Platform 8.0 on. A group that is not listed stays as it is.
+    pub groups: IndexMap<String, Group>,
     /// The connectors, by name. A connector that is not listed stays as it is.
     pub connectors: IndexMap<String, Connector>,
     /// The subjects of Schema Registry, by name. A subject that is not listed stays as it is.
@@ -114,6 +119,8 @@ impl Default for Values {
             external: External::default(),
             topics: IndexMap::new(),
             users: IndexMap::new(),
+            client_quotas: IndexMap::new(),
+            groups: IndexMap::new(),
             connectors: IndexMap::new(),
             schemas: IndexMap::new(),
             mirrors: IndexMap::new(),

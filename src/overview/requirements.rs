@@ -28,6 +28,7 @@ const KINDS: &[&str] = &[
     "ConfigMap",
     "Secret",
     "DNS name",
+    "Download",
 ];
 
 /// Something that the manifests refer to, but do not contain.
@@ -55,6 +56,10 @@ pub fn requirements(platform: &Platform, checked: &Checked) -> Vec<Requirement> 
             found.component = &endpoint.component;
             found.add("DNS name", host);
         }
+    }
+    for instance in &platform.instances {
+        found.component = &instance.folder;
+        instance.downloads.iter().for_each(|url| _ = found.add("Download", url));
     }
     let folders = platform.instances.iter().map(|instance| instance.folder.as_str());
     let named = |(mut requirement, users): (Requirement, BTreeSet<&str>)| {

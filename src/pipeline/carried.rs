@@ -20,7 +20,7 @@ const FORMAT: &str = "1";
 const FILE: &str = "values.yaml";
 
 /// The entries of provisioning, and the settings of the user's own templates, which may render Secrets.
-const LEFT_OUT: [&str; 6] = ["topics", "users", "connectors", "schemas", "teams", "extra"];
+const LEFT_OUT: [&str; 8] = ["topics", "users", "clientQuotas", "groups", "connectors", "schemas", "teams", "extra"];
 const WITHHELD: &str = "(withheld)";
 
 /// A client-side apply copies the ConfigMap into an annotation of at most 256 KiB, with escapes.
@@ -58,18 +58,23 @@ fn canonical(tree: &Tree, typed: &Value) -> Tree {
     }
 }
 
-/// Returns the ConfigMap. `has_secrets` is true if the user's templates render a Secret, which a patch may fill.
-pub(super) fn config_map(tree: &Tree, typed: &Value, platform: &Platform, has_secrets: bool) -> Object {
+/// Returns the sections that differ from the defaults, without their secrets.
+pub(super) fn sections(tree: &Tree, typed: &Value) -> Map {
     let mut sections = Map::default();
     for (key, entry) in entries(tree).filter(|(key, _)| !LEFT_OUT.contains(&key.as_str())) {
         let Some(mut value) = section_overlay(defaults().get(&[key]), &entry.value, &typed[key]) else {
             continue;
         };
-        if key == "patches" && has_secrets {
-            value = withheld();
-        }
         withhold(key, &mut value);
         sections.insert(key.clone(), Entry { key: entry.key.clone(), value });
+    }
+    sections
+}
+
+/// Returns the ConfigMap. `has_secrets` is true if the user's templates render a Secret, which a patch may fill.
+pub(super) fn config_map(mut sections: Map, typed: &Value, platform: &Platform, has_secrets: bool) -> Object {
+    if let Some(patches) = sections.get_mut("patches").filter(|_| has_secrets) {
+        patches.value = withheld();
     }
     let values = write(&Tree { node: Node::Map(sections), place: Place::of_default() }, false);
     let mut labels = json!(platform.provisioning_index.labels);

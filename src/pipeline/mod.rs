@@ -13,13 +13,22 @@ use kube_verdict::verdict::Exceptions;
 use serde_json::Value;
 
 use crate::check::{Checked, check, check_beside};
-use crate::manifest::{Manifests, Patch, is_cluster_wide, label, name_jobs, patch, place, sort, stamp_pods};
-use crate::model::resolved::PLATFORM_LABEL;
+use crate::manifest::{
+    Manifests, Patch, is_cluster_wide, label, name_jobs, patch, place, sort, split_ahead, stamp_pods,
+};
+use crate::model::resolved::{PLATFORM_LABEL, scripts};
 use crate::model::task::Planned;
 use crate::model::{FORMATS, PlacedPatch, Platform, Values, resolve_planned};
 use crate::render::{self, Templates};
 use crate::values::{Node, Tree, layer, parse, read};
 use staged::StagedSettings;
+
+/// Does the part of a build that depends on no values: it parses the built-in templates and the shared scripts.
+pub(crate) fn prepare() {
+    render::parse();
+    let templates = Templates::default();
+    scripts::KEYS.iter().filter_map(|key| templates.text(&format!("part/{key}"))).for_each(split_ahead);
+}
 
 /// Lays values files over `base`, one after another. [`crate::model::apply_shared_defaults`] completes the result.
 pub fn layers(mut base: Tree, files: &[Arc<Source>], findings: &mut Findings) -> Tree {
@@ -111,11 +120,14 @@ fn objects(
     values: Option<(&Tree, &Value, StagedSettings)>,
     templates: &Templates,
 ) -> Result<Manifests, Findings> {
-    let rendered = render::render_beside_files(platform, templates)?;
-    let mut manifests = Manifests::parse_with_files(rendered)?;
-    if let Some((tree, typed, staged)) = values {
+    let (manifests, sections) = rayon::join(
+        || Manifests::parse_with_files(render::render_beside_files(platform, templates)?),
+        || values.as_ref().map(|(tree, typed, _)| carried::sections(tree, typed)),
+    );
+    let mut manifests = manifests?;
+    if let Some(((_, typed, staged), sections)) = values.zip(sections) {
         let has_secrets = manifests.objects().iter().any(|object| object.kind() == "Secret");
-        let mut config_map = carried::config_map(tree, typed, platform, has_secrets);
+        let mut config_map = carried::config_map(sections, typed, platform, has_secrets);
         config_map.value["data"][staged::KEY] = staged.lines(platform, manifests.objects()).into();
         manifests.push(config_map);
     }

@@ -7,7 +7,8 @@
 //!    has what the built-in probes and hooks call, and restarts their containers. See `templates/README.md`.
 //! 3. The copies stay wherever that might not be enough: beside scripts of the user, and if old pods outlast the apply.
 //!
-//! Step 1 does not depend on step 3, so a change between copies and loaders restarts no pod.
+//! Step 1 does not depend on step 3, so a change between copies and loaders restarts no pod. The volume is optional, so a
+//! component with its copies needs no object of another: see [`restore_copies`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,7 +30,7 @@ pub(crate) fn is_shared_scripts(object: &Object) -> bool {
 }
 
 /// True if the pods of an object mount that ConfigMap.
-pub(crate) fn mounts_shared_scripts(object: &Object) -> bool {
+fn mounts_shared_scripts(object: &Object) -> bool {
     pod_volumes(&object.value).any(|volume| volume["name"] == NAME)
 }
 
@@ -52,7 +53,7 @@ pub(crate) fn share_scripts(manifests: &mut Manifests, templates: &Templates) ->
     let loading: BTreeSet<String> = loading.difference(&copying).map(|name| (*name).to_owned()).collect();
     loading.iter().try_for_each(|name| check_copies(files[name.as_str()], shared))?;
 
-    let volume = json!({ "name": NAME, "configMap": { "name": shared.name() } });
+    let volume = json!({ "name": NAME, "configMap": { "name": shared.name(), "optional": true } });
     sharing.iter().for_each(|position| mount(&mut manifests.objects_mut()[*position], &volume));
     for map in
         manifests.objects_mut().iter_mut().filter(|map| map.kind() == "ConfigMap" && loading.contains(map.name()))
@@ -63,6 +64,17 @@ pub(crate) fn share_scripts(manifests: &mut Manifests, templates: &Templates) ->
         manifests.retain(|object| !is_shared_scripts(object));
     }
     Ok(())
+}
+
+/// Puts the scripts of `shared` in the place of an object's loaders, for a selection that lacks `shared`.
+pub(crate) fn restore_copies(object: &mut Object, shared: &Object, templates: &Templates) {
+    if let Some(data) = object.value.get_mut("data") {
+        for (key, loader) in loaders(data) {
+            if let Some(script) = data.get_mut(key).filter(|script| script.as_str() == templates.text(loader)) {
+                *script = shared.value["data"][key].clone();
+            }
+        }
+    }
 }
 
 /// Returns the ConfigMap with the start script of a workload that can mount the shared scripts.
@@ -127,11 +139,16 @@ fn mount(workload: &mut Object, volume: &Value) {
     }
 }
 
-fn replace_copies(data: &mut Value, templates: &Templates) {
+/// Returns each shared script with the template of its loader.
+fn loaders(data: &Value) -> [(&'static str, &'static str); 3] {
     let [functions, fallback, node] = KEYS;
     // Only brokers, controllers and ZooKeeper servers can fall back.
     let main = if data.get(fallback).is_some() { "loader/node.sh" } else { "loader/client.sh" };
-    for (key, loader) in [(functions, main), (fallback, "loader/library.sh"), (node, "loader/library.sh")] {
+    [(functions, main), (fallback, "loader/library.sh"), (node, "loader/library.sh")]
+}
+
+fn replace_copies(data: &mut Value, templates: &Templates) {
+    for (key, loader) in loaders(data) {
         if let Some((copy, text)) = data.get_mut(key).zip(templates.text(loader)) {
             *copy = text.into();
         }

@@ -78,8 +78,8 @@ fn jobs<'a>(platform: &'a Platform, templates: &Templates) -> Vec<Job<'a>> {
         }
     };
     jobs.push(job("part", scripts::FOLDER, None, &platform.shared_scripts));
-    for instance in &platform.instances {
-        let value = Value::from_serializable(instance);
+    let values: Vec<Value> = platform.instances.par_iter().map(Value::from_serializable).collect();
+    for (instance, value) in platform.instances.iter().zip(values) {
         let own = instance.objects.iter();
         jobs.extend(own.map(|object| job(instance.component, &instance.folder, Some(value.clone()), object)));
         for (template, name) in templates.added_to(instance.component) {

@@ -90,9 +90,12 @@ impl Templates {
         }
     }
 
-    /// True if a built-in file has exactly this text.
+    /// True if a built-in script has exactly this text.
     pub(crate) fn is_built_in_text(text: &str) -> bool {
-        BUILT_IN.values().any(|built_in| *built_in == text)
+        static SCRIPTS: LazyLock<Vec<&str>> = LazyLock::new(|| {
+            BUILT_IN.iter().filter(|(path, _)| path.ends_with(".sh")).map(|(_, text)| *text).collect()
+        });
+        SCRIPTS.contains(&text)
     }
 
     /// Returns the content of a built-in file that is not text.

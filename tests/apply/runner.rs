@@ -9,7 +9,7 @@ use crate::support::memory::{End, Manager, Outcome, World, label, text};
 use crate::support::platform::{merged, profiles};
 
 const TOOLS: [&str; 2] = ["argocd", "flux"];
-const IMAGE: &str = "registry.example.com/cpgen:0.2.0-runner";
+const IMAGE: &str = "registry.example.com/cpgen:0.3.0-runner";
 const SIGNAL: &str = "job.batch/orders-runner-plan";
 const TRACKING: &str = "argocd.argoproj.io/tracking-id";
 

@@ -38,7 +38,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "6e8b2af93304cd35ca99d87a3968311a"
+        cpgen.dev/config-checksum: "118bf84a27ca48eee6f7b78a616ccb3e"
     spec:
       serviceAccountName: cp-connect
       automountServiceAccountToken: false
@@ -173,3 +173,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: cp-shared-scripts
+          optional: true

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: a025aeecb8197c30852083a88aa4e576
+        cpgen.dev/config-checksum: c869aac1580277649c64d32f9ce0c663
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false
@@ -194,6 +194,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: cp-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

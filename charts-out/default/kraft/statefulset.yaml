@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "920b88ae8bc267552fe23046bb70abfc"
+        cpgen.dev/config-checksum: "72a7dc7c02a0ca8e3e7da3a73b5bb962"
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false
@@ -182,6 +182,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: cp-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: fcd13ba697119ffb3980d18c65e955ec
+        cpgen.dev/config-checksum: ea04fd211c3d2d643a15fa63ff7192c8
     spec:
       serviceAccountName: cp-ksql
       automountServiceAccountToken: false
@@ -112,8 +112,10 @@ spec:
           containerPort: 9404
           protocol: TCP
         startupProbe:
-          tcpSocket:
-            port: rest
+          exec:
+            command:
+            - bash
+            - /etc/cpgen/live/started.sh
           periodSeconds: 10
           timeoutSeconds: 5
           failureThreshold: 60
@@ -174,6 +176,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: cp-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -19,7 +19,6 @@ data:
     schema.registry.url=http://cp-schema-registry:8081
   pod.properties: |
     id={pod}
-    host.name={podIP}
   log4j2.properties: |
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
@@ -41,8 +40,8 @@ data:
   functions.sh: |
     # Loads the shared file. Only pods of earlier releases lack it.
     shared_scripts=/etc/cpgen/shared-scripts
-    if [ -d "${shared_scripts}" ]; then . $shared_scripts/functions.sh; return; fi
+    if [ -e "${shared_scripts}/functions.sh" ]; then . $shared_scripts/functions.sh; return; fi
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
-    echo "this pod is of an earlier cpgen than its ConfigMap: apply all manifests, and delete the pod if it stays" >&2
+    echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "7c06226b749f5661fb451e313461936b"
+  checksum: "7a17dad1f14e5ac0c8a48df830b5edf9"

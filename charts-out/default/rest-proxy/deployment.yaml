@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "7c06226b749f5661fb451e313461936b"
+        cpgen.dev/config-checksum: "7a17dad1f14e5ac0c8a48df830b5edf9"
     spec:
       serviceAccountName: cp-rest-proxy
       automountServiceAccountToken: false
@@ -167,3 +167,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: cp-shared-scripts
+          optional: true

@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "96b08e4a0f3ac40e73731315bff6816f"
+        cpgen.dev/config-checksum: "85c67debbd4ffa351530385986fe7524"
     spec:
       serviceAccountName: cp-schema-registry
       automountServiceAccountToken: false
@@ -167,3 +167,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: cp-shared-scripts
+          optional: true

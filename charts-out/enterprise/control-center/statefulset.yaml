@@ -38,7 +38,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: control-center
-        cpgen.dev/config-checksum: "02a78e4793c55a5afe0a4d4a838cb378"
+        cpgen.dev/config-checksum: cd2ceba4ac28156d6cc74676c26581fc
     spec:
       serviceAccountName: orders-control-center
       automountServiceAccountToken: false
@@ -299,6 +299,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b1064e60e065ee0207ef046fde7f4ca8
+        cpgen.dev/config-checksum: "45b436bb4a5ea78bbd7adc2dbd832739"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -206,6 +206,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9fd5a333bf36c3bab600343277936169"
+        cpgen.dev/config-checksum: "0c45d0474e5e9685b358ca09bfac733b"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -194,6 +194,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "59fbe9e7355561bc53ea9bcae3dbd96a"
+        cpgen.dev/config-checksum: f8d71224d62bfcc7954b1a4e2c489bd8
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false
@@ -113,8 +113,10 @@ spec:
           containerPort: 9404
           protocol: TCP
         startupProbe:
-          tcpSocket:
-            port: rest
+          exec:
+            command:
+            - bash
+            - /etc/cpgen/live/started.sh
           periodSeconds: 10
           timeoutSeconds: 5
           failureThreshold: 60
@@ -186,6 +188,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4135fdcedee8e78cac9b6701cd11aacb"
+        cpgen.dev/config-checksum: c234ea0d4ef10ccaf8ca8d9291eaca36
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false
@@ -179,3 +179,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true

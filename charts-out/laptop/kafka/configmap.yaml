@@ -65,12 +65,12 @@ data:
   functions.sh: |
     # Loads the shared file. Only pods of earlier releases lack it: the rest serves their probes, hooks and restarts.
     shared_scripts=/etc/cpgen/shared-scripts
-    if [ -d "${shared_scripts}" ]; then . $shared_scripts/functions.sh; return; fi
+    if [ -e "${shared_scripts}/functions.sh" ]; then . $shared_scripts/functions.sh; return; fi
     is_open() { timeout 2 bash -c 'exec 3<>"/dev/tcp/$1/$2"' - "${1//[][]/}" "$2" 2>/dev/null; }
     is_serving() { [[ $(timeout 3 bash -c 'exec 3<>"/dev/tcp/$1/$2" && echo srvr >&3 && cat <&3' - "${1//[][]/}" "$2" 2>/dev/null) == *"Mode: "* ]]; }
     [[ $0 == */start.sh ]] || return 0
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
-    echo "this pod is of an earlier cpgen than its ConfigMap: apply all manifests, and delete the pod if it stays" >&2
+    echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     # Without a copy, the server starts with the properties of its last start, and formats nothing.
     config=/etc/cpgen/config logging=-Dlog4j2.configurationFile=/etc/cpgen/config/log4j2.properties
     [ -e $config/log4j2.properties ] || logging=-Dlog4j.configuration=file:$config/log4j.properties
@@ -88,10 +88,10 @@ data:
     exit 1
   fallback.sh: |
     # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
-    if [ -d /etc/cpgen/shared-scripts ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
+    if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   node.sh: |
     # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
-    if [ -d /etc/cpgen/shared-scripts ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
+    if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   jolokia-access.xml: |
     <?xml version="1.0" encoding="utf-8"?>
     <!-- Numbers may be read, nothing else: no list, no write, no operation. -->
@@ -103,4 +103,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "95f2767cb58443f327ed06ce99982752"
+  checksum: "3b324e2e2697b1948c3812c167cb7c0f"

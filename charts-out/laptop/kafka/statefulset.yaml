@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "95f2767cb58443f327ed06ce99982752"
+        cpgen.dev/config-checksum: "3b324e2e2697b1948c3812c167cb7c0f"
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false
@@ -176,6 +176,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: cp-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

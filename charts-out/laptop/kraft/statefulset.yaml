@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: c4d2d0bdb8b348b9f771987305433e84
+        cpgen.dev/config-checksum: f2d2893ca53fb0e6285b9bc11af0bbc9
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false
@@ -164,6 +164,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: cp-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: c4b35b7316c69fd2e5842839737bc967
+        cpgen.dev/config-checksum: "326eda69c8875e8d73d7103d5edde1b5"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -174,3 +174,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true

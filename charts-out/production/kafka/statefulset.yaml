@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "09e26fb9b03e603bd67e173aa7b74091"
+        cpgen.dev/config-checksum: c74d23ff67ab6922261da3430996cd43
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -195,6 +195,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

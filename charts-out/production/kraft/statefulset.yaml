@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: efd835dcfc8be662343d7602e083f804
+        cpgen.dev/config-checksum: "9ab0af53fb76f41f6b40774c6442d15e"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -183,6 +183,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

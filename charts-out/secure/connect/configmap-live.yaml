@@ -21,6 +21,10 @@ data:
     orders-kafka-1.orders-kafka-headless.streaming.svc.cluster.local:9092
     orders-kafka-2.orders-kafka-headless.streaming.svc.cluster.local:9092
   degraded: "7777 \n"
+  startup: |
+    file=/tmp/connect-distributed.properties
+    prefix=
+    acls=true
   degraded.sh: |
     #!/usr/bin/env bash
     # Succeeds if a client of Kafka may start while one broker is down. Its argument is the seconds that the client has waited.

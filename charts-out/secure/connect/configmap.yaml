@@ -80,8 +80,8 @@ data:
   functions.sh: |
     # Loads the shared file. Only pods of earlier releases lack it.
     shared_scripts=/etc/cpgen/shared-scripts
-    if [ -d "${shared_scripts}" ]; then . $shared_scripts/functions.sh; return; fi
+    if [ -e "${shared_scripts}/functions.sh" ]; then . $shared_scripts/functions.sh; return; fi
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
-    echo "this pod is of an earlier cpgen than its ConfigMap: apply all manifests, and delete the pod if it stays" >&2
+    echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "8f222073feba881ed68bbc79fc76d0e5"
+  checksum: "35e5d143baecb92927f2b520b67371eb"

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "8f222073feba881ed68bbc79fc76d0e5"
+        cpgen.dev/config-checksum: "35e5d143baecb92927f2b520b67371eb"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -151,6 +151,9 @@ spec:
         - name: users
           mountPath: /etc/cpgen/users
           readOnly: true
+        - name: startup-agent
+          mountPath: /etc/cpgen/startup-agent
+          readOnly: true
         - name: tmp
           mountPath: /tmp
         - name: config
@@ -178,6 +181,9 @@ spec:
           items:
           - key: users
             path: orders-connect-users/users/users
+      - name: startup-agent
+        configMap:
+          name: orders-connect-startup-agent
       - name: tmp
         emptyDir: {}
       - name: config
@@ -273,3 +279,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b5e6db8e7c2909de78f11c6b2a3f326f
+        cpgen.dev/config-checksum: "4077b0bd94c4c82a8a2c3c13e0fd439d"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -252,6 +252,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

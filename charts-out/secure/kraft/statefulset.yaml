@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ffad9e4724e9b8f2ee8af43454a74ef8
+        cpgen.dev/config-checksum: "9c43fa7745dba9c109a681ba35ad711b"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -210,6 +210,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

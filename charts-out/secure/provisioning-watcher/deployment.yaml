@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: eb94350287c540fc2309c7ceb13a0db1
+        cpgen.dev/config-checksum: "0ee7d431955d1424919271d678bbbb6d"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -106,7 +106,7 @@ spec:
           failureThreshold: 1
         resources:
           requests:
-            cpu: "10m"
+            cpu: "100m"
             memory: "384Mi"
           limits:
             memory: "384Mi"
@@ -208,3 +208,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true

@@ -14,5 +14,5 @@ metadata:
 data:
   index.json: |
     {"format":1,"scopes":{
-    "":{"state":"8f6e350c57fcd026","owns":[]}
+    "":{"state":"9ff3bfd946f84586","owns":[]}
     }}

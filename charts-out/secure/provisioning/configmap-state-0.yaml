@@ -13,7 +13,7 @@ metadata:
     app.kubernetes.io/managed-by: cpgen
 data:
   state-0.json: |
-    {"format":2,"state":"8f6e350c57fcd026","parts":1,"part":0,"settings":{"moveThrottle":52428800,"maxDeletions":5,"waitSeconds":600,"headStartSeconds":20,"repair":false,"record":{"topic":"__cpgen-provisioning-orders","leaseSeconds":30,"replicas":3},"logins":{"SCRAM-SHA-512":"/tmp/login-SCRAM-SHA-512.properties"}},
+    {"format":2,"state":"9ff3bfd946f84586","parts":1,"part":0,"settings":{"moveThrottle":52428800,"maxDeletions":5,"waitSeconds":600,"headStartSeconds":20,"repair":false,"record":{"topic":"__cpgen-provisioning-orders","leaseSeconds":30,"replicas":3},"logins":{"SCRAM-SHA-512":"/tmp/login-SCRAM-SHA-512.properties"}},
     "users":{
     "User:orders-schema-registry":{"scram":{"mechanism":"SCRAM-SHA-512","name":"orders-schema-registry","passwordFile":"/etc/cpgen/logins/orders-logins/schema-registry","isJaas":true}},
     "User:orders-connect":{"scram":{"mechanism":"SCRAM-SHA-512","name":"orders-connect","passwordFile":"/etc/cpgen/logins/orders-logins/connect","isJaas":true}},

@@ -86,7 +86,7 @@ spec:
             - name: KAFKA_OPTS
               value: "-XX:+ExitOnOutOfMemoryError"
             - name: CPGEN_REVISION
-              value: "8f6e350c57fcd026"
+              value: "9ff3bfd946f84586"
             - name: CPGEN_SECRET_KEYS
               value: orders-node-tls/ca.crt orders-node-tls/tls.crt orders-node-tls/tls.key
             resources:
@@ -194,3 +194,4 @@ spec:
           - name: shared-scripts
             configMap:
               name: orders-shared-scripts
+              optional: true

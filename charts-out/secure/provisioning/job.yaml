@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-c7035d9190
+  name: orders-provisioning-11faf5273d
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "0be8c67cca856c8447230abd275864e9"
+        cpgen.dev/config-checksum: bdddae6afdf46370d3bc6814b0951216
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -78,7 +78,7 @@ spec:
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
         - name: CPGEN_REVISION
-          value: "8f6e350c57fcd026"
+          value: "9ff3bfd946f84586"
         - name: CPGEN_SECRET_KEYS
           value: orders-node-tls/ca.crt orders-node-tls/tls.crt orders-node-tls/tls.key
         resources:
@@ -186,3 +186,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "67994cb4788e55133d30df010ddc2676"
+        cpgen.dev/config-checksum: "10f48fd4bc19b0fbba624461f46886c7"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false
@@ -143,6 +143,9 @@ spec:
         - name: users
           mountPath: /etc/cpgen/users
           readOnly: true
+        - name: startup-agent
+          mountPath: /etc/cpgen/startup-agent
+          readOnly: true
         - name: tmp
           mountPath: /tmp
         - name: config
@@ -170,6 +173,9 @@ spec:
           items:
           - key: users
             path: orders-schema-registry-users/users/users
+      - name: startup-agent
+        configMap:
+          name: orders-schema-registry-startup-agent
       - name: tmp
         emptyDir: {}
       - name: config
@@ -215,3 +221,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true

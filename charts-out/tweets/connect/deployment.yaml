@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ede93a3231f49ab5a98c565850f12d3a
+        cpgen.dev/config-checksum: "3cc4f6a7a2461cf2af39e66f2dea6193"
     spec:
       serviceAccountName: tweets-connect
       automountServiceAccountToken: false
@@ -186,3 +186,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: tweets-shared-scripts
+          optional: true

@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "728df82424a0c7bd0a78f0c2b5e58ba9"
+        cpgen.dev/config-checksum: "410c6685d8db4fcec30cc0d977462eb9"
     spec:
       serviceAccountName: tweets-kafka
       automountServiceAccountToken: false
@@ -177,6 +177,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: tweets-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

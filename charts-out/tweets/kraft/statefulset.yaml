@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "6dbf410f9fb05bcc3f4d7782159bd1cd"
+        cpgen.dev/config-checksum: "6c5b00b2514265f28ee96c1a5654d8c2"
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false
@@ -165,6 +165,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: tweets-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

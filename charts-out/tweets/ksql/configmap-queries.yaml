@@ -15,7 +15,7 @@ metadata:
 data:
   queries.sql: |
     CREATE STREAM tweets (id BIGINT, created_at VARCHAR, text VARCHAR, user STRUCT<screen_name VARCHAR>)
-      WITH (KAFKA_TOPIC = 'tweets', VALUE_FORMAT = 'JSON', PARTITIONS = 1);
+      WITH (KAFKA_TOPIC = 'tweets', VALUE_FORMAT = 'JSON');
 
     CREATE STREAM tweets_about_kafka WITH (KAFKA_TOPIC = 'tweets-about-kafka') AS
       SELECT id, created_at, user->screen_name AS author, text

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "85f530c554179dc1f1f984160dc3cd2a"
+        cpgen.dev/config-checksum: a8d964d4d2a15c2f9e3ab89afbd6ed9d
     spec:
       serviceAccountName: tweets-ksql
       automountServiceAccountToken: false
@@ -89,6 +89,14 @@ spec:
         - name: metrics
           containerPort: 9404
           protocol: TCP
+        startupProbe:
+          exec:
+            command:
+            - bash
+            - /etc/cpgen/live/started.sh
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 60
         readinessProbe:
           exec:
             command:
@@ -112,6 +120,9 @@ spec:
         volumeMounts:
         - name: state
           mountPath: /var/lib/kafka-streams
+        - name: startup-agent
+          mountPath: /etc/cpgen/startup-agent
+          readOnly: true
         - name: tmp
           mountPath: /tmp
         - name: config
@@ -130,6 +141,9 @@ spec:
           mountPath: /etc/cpgen/shared-scripts
           readOnly: true
       volumes:
+      - name: startup-agent
+        configMap:
+          name: tweets-ksql-startup-agent
       - name: tmp
         emptyDir: {}
       - name: config
@@ -147,6 +161,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: tweets-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

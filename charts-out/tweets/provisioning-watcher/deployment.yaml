@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "2d592fa61ddd4409cb5bbcd3b4ac443a"
+        cpgen.dev/config-checksum: "3ea95e5421936b0a6e58c539884ae6c2"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
@@ -84,7 +84,7 @@ spec:
           failureThreshold: 1
         resources:
           requests:
-            cpu: "10m"
+            cpu: "100m"
             memory: "384Mi"
           limits:
             memory: "384Mi"
@@ -135,3 +135,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: tweets-shared-scripts
+          optional: true

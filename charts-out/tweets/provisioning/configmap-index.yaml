@@ -14,5 +14,5 @@ metadata:
 data:
   index.json: |
     {"format":1,"scopes":{
-    "":{"state":"729879d8a41ccea9","owns":[]}
+    "":{"state":"ef549767035a1cbd","owns":[]}
     }}

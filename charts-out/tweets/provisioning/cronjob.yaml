@@ -66,7 +66,7 @@ spec:
             - name: KAFKA_OPTS
               value: "-XX:+ExitOnOutOfMemoryError"
             - name: CPGEN_REVISION
-              value: "729879d8a41ccea9"
+              value: ef549767035a1cbd
             resources:
               requests:
                 cpu: "100m"
@@ -118,3 +118,4 @@ spec:
           - name: shared-scripts
             configMap:
               name: tweets-shared-scripts
+              optional: true

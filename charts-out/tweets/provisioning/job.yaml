@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-f7bb1503e9
+  name: tweets-provisioning-1801bcac58
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: f02758de71f98e157bbbf1d19beacba6
+        cpgen.dev/config-checksum: f18e7de66ce95623ec4147f29b6a75d4
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
@@ -58,7 +58,7 @@ spec:
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
         - name: CPGEN_REVISION
-          value: "729879d8a41ccea9"
+          value: ef549767035a1cbd
         resources:
           requests:
             cpu: "100m"
@@ -110,3 +110,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: tweets-shared-scripts
+          optional: true

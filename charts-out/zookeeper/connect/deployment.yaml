@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: cde723cdca0f118779f963f193a272ab
+        cpgen.dev/config-checksum: "0683c3804c3d251c5470209f00533c8b"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false
@@ -174,3 +174,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true

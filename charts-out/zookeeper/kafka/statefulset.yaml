@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "65eb630c8871418f5f8366e6b5212e65"
+        cpgen.dev/config-checksum: a58afdf8a3ce6d72ca0f66c0d7b59a40
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false
@@ -195,6 +195,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

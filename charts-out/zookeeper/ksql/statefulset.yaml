@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "39d0550b4f7c7bc1d99a743f62dfa3e4"
+        cpgen.dev/config-checksum: f581a29e223420a02f3fa98f411794f9
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false
@@ -113,8 +113,10 @@ spec:
           containerPort: 9404
           protocol: TCP
         startupProbe:
-          tcpSocket:
-            port: rest
+          exec:
+            command:
+            - bash
+            - /etc/cpgen/live/started.sh
           periodSeconds: 10
           timeoutSeconds: 5
           failureThreshold: 60
@@ -175,6 +177,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: fabcb956c1c30e4b05cab2cc0009cd4c
+        cpgen.dev/config-checksum: "8a12e04234105e6e71bd2efed81442aa"
     spec:
       serviceAccountName: orders-rest-proxy
       automountServiceAccountToken: false
@@ -168,3 +168,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true

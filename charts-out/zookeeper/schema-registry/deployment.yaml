@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "748f218d3388a6279a27a897c30f319f"
+        cpgen.dev/config-checksum: cad1d0eb9ed247b96d4407d977875b87
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false
@@ -168,3 +168,4 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true

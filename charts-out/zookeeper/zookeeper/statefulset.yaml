@@ -40,7 +40,7 @@ spec:
         kubectl.kubernetes.io/default-container: zookeeper
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3be933c5f4062f6bdcc232bca9155ae0"
+        cpgen.dev/config-checksum: "96ba2c0712e701b6e5aff913ea11055f"
     spec:
       serviceAccountName: orders-zookeeper
       automountServiceAccountToken: false
@@ -181,6 +181,7 @@ spec:
       - name: shared-scripts
         configMap:
           name: orders-shared-scripts
+          optional: true
   volumeClaimTemplates:
   - apiVersion: v1
     kind: PersistentVolumeClaim

@@ -43,7 +43,10 @@ const CONNECTOR: &[Row] = &[
     row("tasksMax", To::Property("tasks.max")),
     row("state", To::Text("state")),
     row("pause", To::Code(pause)),
-    row("autoRestart.maxRestarts", To::Drop("the Job restarts a failed connector once in each run")),
+    row(
+        "autoRestart.maxRestarts",
+        To::Drop("`restartOnFailure` has no limit, and waits up to ten minutes between restarts"),
+    ),
 ];
 
 /// Returns the group id of the workers.
@@ -160,7 +163,11 @@ pub fn connectors(c: &mut Conversion, connectors: &[&Object], workers: &[(&Objec
         properties::connector(c, &connector.hit, &connector.name, cluster, |c| {
             let spec = &connector.spec;
             c.used(spec, "autoRestart.enabled", "autoRestart");
-            c.set(&["autoRestart"], spec.find("autoRestart").is_some() && !spec.is_off("autoRestart.enabled"), "");
+            let restarts = spec.find("autoRestart").is_some() && !spec.is_off("autoRestart.enabled");
+            c.set(&["autoRestart"], restarts, "");
+            if restarts {
+                c.set(&["restartOnFailure"], true, "");
+            }
             let settings = super::config(c, spec, Config::Connector);
             c.walk(&[CONNECTOR], spec);
             settings.write(c);

@@ -22,7 +22,7 @@ use crate::model::part::settings::component;
 use crate::model::part::workload::{Autoscaling, Workload};
 use crate::model::resolved::{
     Context, Files, Handler, HttpSecurity, Instance, InstancePlan, Java, Kafka, NamedPort, Properties,
-    connector_secrets, env_from_field, keep_jmx,
+    check_token_urls, connector_secrets, env_from_field, keep_jmx,
 };
 
 component! {
@@ -72,7 +72,7 @@ pub const COMPONENT: Component = Component {
     chart_name: "cp-kafka-connect",
     chart_ports: &[("rest", "kafka-connect")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-mirror configmap-program deployment \
-                       horizontalpodautoscaler ingress networkpolicy poddisruptionbudget service service-external service-headless serviceaccount",
+                       configmap-startup horizontalpodautoscaler ingress networkpolicy poddisruptionbudget service service-external service-headless serviceaccount",
     interfaces: Some(interfaces),
     resolve,
 };
@@ -213,6 +213,7 @@ fn instance<'a>(
     autoscale(context, &plan.section, &own.autoscaling, &mut instance, findings);
     let mut instance = finish_http(context, &plan, instance, kafka, config, &own.expose, findings);
     equip_workers(context.values, cluster, &mut instance);
+    check_token_urls(context, cluster, &instance, findings);
     Plugins { key: "plugins", all: &own.plugins, is_flat: false }.install(context, &plan, &mut instance, findings);
     if http.tls.is_some() {
         instance.ports.push(NamedPort::new(WORKERS, WORKERS_PORT));
@@ -223,7 +224,7 @@ fn instance<'a>(
 /// The prefix of the properties of its HTTPS listener.
 const LISTENER: &str = "listeners.https.";
 
-const CONVERTERS: [&str; 2] = ["key.converter", "value.converter"];
+pub(crate) const CONVERTERS: [&str; 2] = ["key.converter", "value.converter"];
 
 fn properties(context: &Context, plan: &InstancePlan, group: &str, kafka: &Kafka, http: HttpSecurity) -> Properties {
     let objects = context.name(&COMPONENT, plan.cluster);

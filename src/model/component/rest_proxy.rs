@@ -46,7 +46,7 @@ pub const COMPONENT: Component = Component {
     chart_name: "cp-kafka-rest",
     chart_ports: &[("rest", "rest-proxy")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live deployment horizontalpodautoscaler ingress \
-                       networkpolicy poddisruptionbudget service service-external serviceaccount",
+                       configmap-startup networkpolicy poddisruptionbudget service service-external serviceaccount",
     interfaces: Some(interfaces),
     resolve,
 };
@@ -90,10 +90,17 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         let path = [COMPONENT.key, "authentication", "clients"];
         context.error(findings, "unknown-key", &path, "no component is a client of REST Proxy", "remove it");
     }
-    if own.enabled && own.is_exposed() && !own.has_one_pod() && !workload.sets("advertised.listeners") {
-        let sentence = "consumers outside get the address of a pod, which they cannot reach; producers work";
+    if own.enabled
+        && (own.is_exposed() || own.tls.is_some())
+        && !own.has_one_pod()
+        && !workload.sets("advertised.listeners")
+    {
+        let (key, sentence) = match own.is_exposed() {
+            true => ("expose", "consumers outside get the address of a pod, which they cannot reach; producers work"),
+            false => ("replicas", "consumers get the IP of a pod, which the certificate does not hold; producers work"),
+        };
         let fix = "set `replicas: 1`; or make sessions stick to a pod, and set `advertised.listeners` in `config`";
-        context.warning(findings, "exposed-consumers", &[COMPONENT.key, "expose"], sentence, fix);
+        context.warning(findings, "exposed-consumers", &[COMPONENT.key, key], sentence, fix);
     }
     let server = RestServer {
         component: &COMPONENT,
@@ -129,7 +136,7 @@ fn files(context: &Context, kafka: &Kafka, workload: &Workload) -> Files {
     }
     properties.overlay(&workload.config);
     // A consumer lives in one pod. Without `host.name`, its `base_uri` has the host that the client has asked.
-    let host = if own.is_exposed() && own.has_one_pod() { "" } else { "host.name={podIP}\n" };
+    let host = if own.has_one_pod() { "" } else { "host.name={podIP}\n" };
     let mut files = Files::default();
     files.properties("kafka-rest.properties", &properties).text("pod.properties", format!("id={{pod}}\n{host}"));
     files

@@ -44,7 +44,7 @@ pub const COMPONENT: Component = Component {
     chart_name: "cp-schema-registry",
     chart_ports: &[("rest", "schema-registry")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live deployment ingress networkpolicy \
-                       poddisruptionbudget service service-external service-headless serviceaccount",
+                       configmap-startup poddisruptionbudget service service-external service-headless serviceaccount",
     interfaces: Some(interfaces),
     resolve,
 };

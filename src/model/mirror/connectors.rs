@@ -129,5 +129,5 @@ fn connector(values: &Values, kafka: &Kafka, name: &str, mirror: &Mirror) -> Con
         MirrorState::Absent => ConnectorState::Absent,
     };
     let connect = Some(mirror.cluster().unwrap_or(MAIN).to_owned());
-    Connector { state, connect, config: config.into_entries(), config_from_secrets: secrets, auto_restart: true }
+    Connector { state, connect, config: config.into_entries(), config_from_secrets: secrets, ..Connector::default() }
 }

@@ -56,7 +56,7 @@ pub struct ClientAuthentication {
     pub custom: Option<CustomLogin>,
 }
 
-/// A SASL mechanism whose classes are not Kafka's.
+/// OAUTHBEARER, or a SASL mechanism whose classes are not Kafka's.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct CustomLogin {
@@ -68,6 +68,8 @@ pub struct CustomLogin {
     pub secret: String,
     /// `sasl.client.callback.handler.class`.
     pub callback_handler: String,
+    /// With `OAUTHBEARER`: the URL at which clients get tokens. The JAAS line in `secret` has their `clientId` and `clientSecret`.
+    pub token_url: String,
     /// Jars for the class path of all clients. Unset: the images have them.
     pub jars: Option<Jars>,
 }

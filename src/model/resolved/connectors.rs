@@ -1,5 +1,7 @@
+use kube_verdict::source::{Findings, excerpt};
+
 use super::labels::MAIN;
-use super::{Context, Properties, SecretFiles};
+use super::{ALLOWED_URLS, Context, Instance, Properties, SecretFiles, UNWIRED_CLIENT, token_urls};
 use crate::model::part::secret::SecretKey;
 
 /// The name of the provider in the configuration of the workers.
@@ -39,4 +41,32 @@ pub fn connector_secrets(context: &Context, cluster: Option<&str>, properties: &
             .set(&format!("config.providers.{PROVIDER}.param.allowed.paths"), FOLDER);
     }
     files
+}
+
+/// Warns of connectors with a token URL that their workers may not call. cpgen does not allow it by itself, because the list
+/// protects the workers from those who write connectors.
+pub(crate) fn check_token_urls(context: &Context, cluster: Option<&str>, workers: &Instance, findings: &mut Findings) {
+    let Some(allowed) = workers.allowed_urls() else { return };
+    let values = context.values;
+    let of_teams =
+        values.teams.iter().filter_map(|(name, team)| Some((vec!["teams", name], team.connectors.as_ref()?)));
+    for (scope, connectors) in std::iter::once((Vec::new(), &values.connectors)).chain(of_teams) {
+        let here = connectors
+            .iter()
+            .filter(|(_, one)| !one.is_absent() && one.connect.as_deref().unwrap_or(MAIN) == cluster.unwrap_or(MAIN));
+        for (name, connector) in here {
+            if let Some((property, url)) = token_urls(&connector.config).find(|(_, url)| !allowed.contains(url)) {
+                let sentence =
+                    format!("its tasks fail, because the workers may not get tokens from `{}`", excerpt(url));
+                let fix = format!("add `{ALLOWED_URLS}{url}` to `jvmOptions` of the workers");
+                context.warning(
+                    findings,
+                    UNWIRED_CLIENT,
+                    &[&scope[..], &["connectors", name, "config", property]].concat(),
+                    sentence,
+                    fix,
+                );
+            }
+        }
+    }
 }

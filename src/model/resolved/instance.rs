@@ -74,6 +74,18 @@ pub struct Instance {
     /// True if its process reloads certificates.
     #[serde(skip)]
     pub(crate) needs_tls_agent: bool,
+    /// The variable with the options of its Java.
+    #[serde(skip)]
+    pub(crate) options_variable: String,
+    /// True if its Kafka clients get tokens only from URLs that those options list.
+    #[serde(skip)]
+    pub(crate) restricts_urls: bool,
+    /// What its server waits for.
+    #[serde(skip)]
+    pub(crate) startup: super::Startup,
+    /// The URLs that its pods download before they start.
+    #[serde(skip)]
+    pub(crate) downloads: Vec<String>,
     /// True if its pods turn PEM files into Java key stores.
     #[serde(skip)]
     pub(crate) makes_key_stores: bool,
@@ -158,6 +170,10 @@ impl Instance {
             chart_ports: plan.component.chart_ports,
             service: naming::service(context.values, plan.component, plan.cluster),
             headless_service: naming::headless_service(context.values, plan.component, plan.cluster),
+            options_variable: plan.java.options_variable(),
+            restricts_urls: context.version(&workload.version).minor() >= (8, 0),
+            startup: super::Startup::default(),
+            downloads: Vec::new(),
             needs_tls_agent: false,
             makes_key_stores: false,
             https_secret: None,
@@ -338,6 +354,7 @@ impl Instance {
         super::amounts::check_replication(context, plan, findings);
         let path = [&plan.section[..], &["resources"]].concat();
         super::amounts::check_resources(context, &path, &workload.resources, findings);
+        self.allow_token_urls(super::token_urls(&workload.config).map(|(_, url)| url));
         self.storage.mount("tmp", "/tmp", true, json!({ "emptyDir": {} }));
         self.add_config_map("configmap.yaml", "config", config, false);
         // The pods of a Job never restart.

@@ -11,7 +11,7 @@ pub(crate) struct Jar {
     pub parts: &'static [&'static str],
 }
 
-const JARS: [Jar; 8] = [
+const JARS: [Jar; 9] = [
     Jar { folder: "connect", package: "mirror", parts: &[] },
     Jar { folder: "mirroring", package: "mirror", parts: &[] },
     Jar { folder: "monitoring", package: "monitor", parts: &[] },
@@ -20,6 +20,7 @@ const JARS: [Jar; 8] = [
     Jar { folder: "provisioning", package: "provision", parts: &["shared"] },
     Jar { folder: "security", package: "tls", parts: &[] },
     Jar { folder: "shared", package: "", parts: &[] },
+    Jar { folder: "startup", package: "startup", parts: &[] },
 ];
 
 impl Jar {

@@ -79,6 +79,10 @@ pub struct Java {
 }
 
 impl Java {
+    pub(crate) fn options_variable(self) -> String {
+        format!("{}_OPTS", self.prefix)
+    }
+
     /// The file name of the logging configuration.
     pub fn log4j_file(self) -> &'static str {
         if self.log4j2 { "log4j2.properties" } else { "log4j.properties" }
@@ -114,7 +118,7 @@ pub fn java_env(java: Java, workload: &Workload) -> Vec<Value> {
         // The start script gives it to the server. Tools that run beside it need little memory.
         list.push(env(dialect::HEAP_OPTIONS, heap));
     }
-    list.push(env(&format!("{}_OPTS", java.prefix), options.join(" ")));
+    list.push(env(&java.options_variable(), options.join(" ")));
     if workload.exporter.enabled {
         list.push(env("CPGEN_EXPORTER_PORT", workload.exporter.port.0));
     }

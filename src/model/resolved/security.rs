@@ -1,12 +1,16 @@
 use indexmap::IndexMap;
 use kube_verdict::source::Findings;
 
-use super::{Context, Instance, Properties};
+use super::{Context, Instance, Properties, TOKEN_URL};
 use crate::model::part::listener::protocol;
 use crate::model::part::sasl::{CustomLogin, Mechanism};
 use crate::model::part::secret::SecretKey;
 
-/// The TLS and SASL settings of clients of a Kafka listener.
+/// The rule for a client inside the platform that lacks what its peer asks for.
+pub(crate) const UNWIRED_CLIENT: &str = "unwired-client";
+
+/// The TLS and SASL settings of clients of a Kafka listener. Every client inside the platform gets them from here: servers, Jobs,
+/// mirrors, reporters and tiered storage. Each takes `properties` and `equip` with its own prefixes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Security {
     /// TLS settings.
@@ -32,6 +36,9 @@ pub struct Tls {
 
 /// The class of `java/` that follows the mounted Secrets. It finds them by the location of the trust store.
 const RELOADING: &str = "dev.cpgen.tls.ReloadingEngines";
+
+/// Kafka's class that gets tokens for a client.
+const TOKEN_LOGIN: &str = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler";
 
 impl Tls {
     /// The CA certificate is the key `ca` of the Secret `trust`; its own certificate is in the Secret `identity`. An
@@ -97,10 +104,12 @@ impl Security {
         own
     }
 
-    /// Gives an instance the Secrets and jars of its clients.
+    /// Gives an instance the Secrets, the jars and the token URL of its clients.
     pub(crate) fn equip(&self, prefixes: &[&str], instance: &mut Instance) {
         instance.secrets.extend(self.secrets(prefixes));
         instance.needs_tls_agent |= self.tls.as_ref().is_some_and(Tls::is_reloading);
+        instance
+            .allow_token_urls(self.custom.iter().map(|custom| custom.token_url.as_str()).filter(|url| !url.is_empty()));
         let jars = self.custom.as_ref().and_then(|custom| custom.jars.as_ref());
         // All clients of a pod share one volume with jars.
         if let Some(jars) = jars.filter(|_| instance.storage.volumes.iter().all(|one| one["name"] != "sasl-jars")) {
@@ -141,10 +150,14 @@ impl Security {
             if let Some((mechanism, _)) = &self.sasl {
                 properties.set(&format!("{prefix}sasl.mechanism"), mechanism.name());
             }
-            if let Some(CustomLogin { mechanism, login_module, callback_handler, .. }) = &self.custom {
+            if let Some(CustomLogin { mechanism, login_module, callback_handler, token_url, .. }) = &self.custom {
                 properties.set(&format!("{prefix}sasl.mechanism"), mechanism);
                 if !login_module.is_empty() {
                     properties.set(&format!("{prefix}sasl.jaas.config"), format!("{login_module} required;"));
+                }
+                if !token_url.is_empty() {
+                    properties.set(&format!("{prefix}{TOKEN_URL}"), token_url);
+                    properties.set(&format!("{prefix}sasl.login.callback.handler.class"), TOKEN_LOGIN);
                 }
                 if !callback_handler.is_empty() {
                     properties.set(&format!("{prefix}sasl.client.callback.handler.class"), callback_handler);

@@ -39,6 +39,11 @@ pub fn secret_file(secret: &str, key: &str, path: &str) -> Value {
     json!({ "secret": { "name": secret, "items": [{ "key": key, "path": path }] } })
 }
 
+/// Returns the file in which a pod has the value of a property from a Secret.
+pub(crate) fn secret_path(at: &SecretKey, property: &str) -> String {
+    format!("{SECRETS_PATH}/{}/{}/{property}", at.secret, at.key)
+}
+
 /// The volumes of a pod, their mounts in the main container, and claims.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Volumes {

@@ -38,7 +38,7 @@ pub const COMPONENT: Component = Component {
     chart_name: "cp-control-center",
     chart_ports: &[("http", "cc-http")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-monitoring deployment ingress \
-                       networkpolicy service service-external service-headless serviceaccount statefulset",
+                       configmap-startup networkpolicy service service-external service-headless serviceaccount statefulset",
     interfaces: Some(interfaces),
     resolve,
 };

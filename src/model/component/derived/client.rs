@@ -10,9 +10,6 @@ use crate::model::resolved::{Context, Files, Instance, InstancePlan, Kafka, brok
 /// The default of Schema Registry's `kafkastore.topic`.
 pub const SCHEMAS_TOPIC: &str = "_schemas";
 
-/// The rule for a client inside a server that lacks what its peer asks for.
-pub const UNWIRED_CLIENT: &str = "unwired-client";
-
 /// Returns the Kafka cluster that a component needs. Reports an error if there is none.
 pub fn client_kafka<'a>(context: &'a Context, section: &[&str], findings: &mut Findings) -> Option<&'a Kafka> {
     if context.facts.kafka.is_none() {
@@ -56,5 +53,6 @@ pub fn add_client_files(
         live.file("degraded.sh", "part/degraded.sh").file("jolokia.sh", "part/jolokia.sh");
         live.text("degraded", format!("{port} {topic}\n"));
     }
+    instance.startup.clone().add(context, plan, kafka, &config, instance, &mut live);
     instance.add_files(context, plan, config, live, findings);
 }

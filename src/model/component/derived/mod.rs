@@ -15,7 +15,7 @@ mod throttle;
 pub use client::*;
 pub use clusters::*;
 pub use job::*;
-pub(crate) use plugins::{PLUGINS, Plugins};
+pub(crate) use plugins::{PLUGINS, Plugins, install_on_class_path};
 pub use properties::*;
 pub use rest_server::*;
 pub use rollout::*;

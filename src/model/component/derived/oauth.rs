@@ -4,11 +4,10 @@ use kube_verdict::source::Findings;
 
 use super::listener_check::ListenerUse;
 use crate::model::external::is_url;
-use crate::model::part::format::JvmOption;
 use crate::model::part::listener::Listener;
 use crate::model::part::oauth::OAuth;
 use crate::model::part::version::PlatformVersion;
-use crate::model::resolved::{Context, Files, Instance, Properties, SecretFiles, check_reference};
+use crate::model::resolved::{Context, Files, Instance, Properties, SecretFiles, check_reference, is_allowable};
 
 pub const MECHANISM: &str = "OAUTHBEARER";
 const PACKAGE: &str = "org.apache.kafka.common.security.oauthbearer";
@@ -50,19 +49,7 @@ pub fn properties(context: &Context, version: &PlatformVersion, properties: &mut
     }
 }
 
-/// Returns the options of Java with the URLs that Kafka may call. Those in `own` stay allowed.
-pub fn jvm_options(context: &Context, own: &[JvmOption]) -> Vec<JvmOption> {
-    const ALLOWED: &str = "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=";
-    let mut urls: Vec<&str> = listeners(context).map(|(_, own)| own.jwks_url.as_str()).collect();
-    if urls.is_empty() {
-        return own.to_vec();
-    }
-    urls.extend(own.iter().filter_map(|option| option.0.strip_prefix(ALLOWED)));
-    let others = own.iter().filter(|option| !option.0.starts_with(ALLOWED)).cloned();
-    others.chain([JvmOption(format!("{ALLOWED}{}", urls.join(",")))]).collect()
-}
-
-/// Mounts the CAs of providers, and lists their addresses for the start script.
+/// Mounts the CAs of providers, allows their URLs, and lists their addresses for the start script.
 pub fn add_files(context: &Context, instance: &mut Instance, config: &mut Files) {
     let (mut cas, mut addresses) = (SecretFiles::new(CAS), Vec::new());
     for (_, own) in listeners(context) {
@@ -76,6 +63,7 @@ pub fn add_files(context: &Context, instance: &mut Instance, config: &mut Files)
             format!("{host}:{}", if scheme == "http" { 80 } else { 443 })
         });
     }
+    instance.allow_urls(listeners(context).map(|(_, own)| own.jwks_url.as_str()));
     cas.mount("oauth", &mut instance.storage);
     if !addresses.is_empty() {
         config.addresses("oidc-providers", &addresses);
@@ -106,7 +94,7 @@ pub fn check(
             );
         }
     }
-    let is_plain = |url: &str| is_url(url) && !url.contains([',', '"', '\'', '\\', '$', '*', '@']);
+    let is_plain = |url: &str| is_url(url) && is_allowable(url);
     for (key, url) in [("jwksUrl", &own.jwks_url), ("tokenUrl", &own.token_url)] {
         if !is_plain(url) && (key == "jwksUrl" || !url.is_empty()) {
             let fix = "copy it from `ISSUER/.well-known/openid-configuration`";

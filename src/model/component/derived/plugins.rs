@@ -1,4 +1,4 @@
-//! The init container that installs plugins of Connect and functions of ksqlDB.
+//! The init container that installs plugins of Kafka and Connect, and functions of ksqlDB.
 
 use indexmap::IndexMap;
 use kube_verdict::source::{Finding, Findings, excerpt};
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::mount_program;
 use crate::model::part::plugin::Plugin;
-use crate::model::resolved::{Context, Instance, InstancePlan, check_reference, looks_secret};
+use crate::model::resolved::{Context, Instance, InstancePlan, check_reference, env, looks_secret};
 
 /// The folder with the installed jars.
 pub(crate) const PLUGINS: &str = "/opt/cpgen/plugins";
@@ -26,6 +26,36 @@ pub(crate) struct Plugins<'a> {
     pub all: &'a IndexMap<String, Plugin>,
     /// True if all jars must be in one folder. Otherwise each plugin has its own.
     pub is_flat: bool,
+}
+
+/// Installs the plugins of brokers or controllers. `CLASSPATH` is a variable of the container, because `kafka-storage` loads
+/// the classes in the properties too.
+pub(crate) fn install_on_class_path(
+    context: &Context,
+    plan: &InstancePlan,
+    all: &IndexMap<String, Plugin>,
+    instance: &mut Instance,
+    findings: &mut Findings,
+) {
+    if all.is_empty() {
+        return;
+    }
+    Plugins { key: "plugins", all, is_flat: true }.install(context, plan, instance, findings);
+    let jars = format!("{PLUGINS}/*");
+    match instance.env.iter_mut().find(|variable| variable["name"] == "CLASSPATH").map(|own| own.get_mut("value")) {
+        None => instance.env.push(env("CLASSPATH", jars)),
+        Some(Some(Value::String(own))) => *own = format!("{own}:{jars}"),
+        Some(_) => {
+            let path = [&plan.section[..], &["env", "CLASSPATH"]].concat();
+            context.error(
+                findings,
+                "plugin-source",
+                &path,
+                "cpgen cannot add the plugins to this class path",
+                "write it as `value`",
+            );
+        }
+    }
 }
 
 impl Plugins<'_> {
@@ -50,6 +80,7 @@ impl Plugins<'_> {
         let mut containers = Vec::new();
         for (number, (name, plugin)) in self.all.iter().enumerate() {
             self.check(context, &[&plan.section[..], &[self.key, name]].concat(), name, plugin, findings);
+            instance.downloads.extend(plugin.address());
             let folder = plugin.add_to.as_ref().map_or(name.clone(), |other| format!("{other}/{name}"));
             let source = plugin
                 .address()
@@ -95,7 +126,7 @@ impl Plugins<'_> {
             ("checksum", plugin.checksum.is_some() && is_image, "downloads: pin an image with `@sha256:...`"),
             ("login", plugin.login.is_some() && is_image, "downloads: images use `images.pullSecrets`"),
             ("path", plugin.path.is_some() && !is_image, "`image`"),
-            ("addTo", plugin.add_to.is_some() && self.is_flat, "Connect: ksqlDB loads each jar by itself"),
+            ("addTo", plugin.add_to.is_some() && self.is_flat, "Connect, which gives each plugin its own folder"),
         ] {
             if is_unused {
                 wrong(&at(field), &format!("`{field}` is only for {sources}"), "remove it");

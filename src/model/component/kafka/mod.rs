@@ -9,6 +9,7 @@ mod nodes;
 mod passthrough;
 mod pool;
 mod properties;
+mod reporters;
 mod scaling;
 mod security;
 mod services;
@@ -44,8 +45,8 @@ pub const COMPONENT: Component = Component {
     license: License::Enterprise,
     chart_name: "cp-kafka",
     chart_ports: &[("plaintext", "broker"), ("external", "external-broker")],
-    shared_templates: "configmap configmap-agent configmap-exporter configmap-live ingress networkpolicy poddisruptionbudget service \
-                       service-broker service-headless serviceaccount statefulset",
+    shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-program ingress networkpolicy \
+                       poddisruptionbudget service service-broker service-headless serviceaccount statefulset",
     interfaces: None,
     resolve,
 };
@@ -80,7 +81,6 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     for pool in context.facts.cluster.pools_of(&COMPONENT) {
         let mut found = Findings::default();
         instances.push(Nodes::new(context, &listeners, pool).instance(&mut found));
-        tiering::check(context, pool, &mut found);
         // What a pool inherits has been reported for `kafka` itself.
         for finding in found {
             if known.insert((finding.rule, finding.sentence.clone())) || pool.name.is_none() {

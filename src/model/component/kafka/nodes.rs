@@ -5,12 +5,12 @@ use kube_verdict::source::Findings;
 use serde_json::{Map, Value};
 
 use super::advertise::Listeners;
-use super::{COMPONENT, DERIVED, DISK, gate, properties, security};
+use super::tiering::MetadataClient;
+use super::{COMPONENT, DERIVED, DISK, gate, properties, reporters, security};
 use crate::model::component::derived::oauth;
-use crate::model::component::derived::{refuse_derived, statefulset_strategy};
+use crate::model::component::derived::{install_on_class_path, refuse_derived, statefulset_strategy};
 use crate::model::part::format::short_label;
 use crate::model::part::resources::HeapRule;
-use crate::model::part::workload::Workload;
 use crate::model::resolved::{
     AUTHORIZED, Context, ControllerRole, Controllers, Files, Handler, Instance, InstancePlan, Java, NamedPort,
     POOL_ROLE, Pool, STATEFUL_SET, affinity, all_pools, env, env_from_field, telemetry_secrets,
@@ -23,20 +23,25 @@ pub struct Nodes<'a> {
     pub pool: &'a Pool,
     /// `None` for brokers that are no controllers.
     pub controller: Option<ControllerRole<'a>>,
+    pub tiering: MetadataClient,
 }
 
 impl<'a> Nodes<'a> {
     pub fn new(context: &'a Context<'a>, listeners: &'a Listeners<'a>, pool: &'a Pool) -> Nodes<'a> {
-        Nodes { context, listeners, pool, controller: ControllerRole::of(context, pool) }
+        Nodes {
+            context,
+            listeners,
+            pool,
+            controller: ControllerRole::of(context, pool),
+            tiering: MetadataClient::of(context, pool),
+        }
     }
 
     /// Returns the StatefulSet and its ConfigMaps. The objects that all pools share are added later.
     pub fn instance(&self, findings: &mut Findings) -> Instance {
         let Nodes { context, pool, .. } = *self;
         let own = &context.values.kafka;
-        let workload =
-            Workload { jvm_options: oauth::jvm_options(context, &pool.workload.jvm_options), ..pool.workload.clone() };
-        let plan = InstancePlan { workload: &workload, ..self.plan() };
+        let plan = self.plan();
         refuse_derived(context, &plan, DERIVED, findings);
         if own.authorization.is_some() {
             refuse_derived(context, &plan, AUTHORIZED, findings);
@@ -57,8 +62,9 @@ impl<'a> Nodes<'a> {
             instance.affinity = affinity(&pool.workload.placement, &all_pools(context, &COMPONENT));
         }
         self.add_disks(&mut instance, findings);
-        let (config, live) = self.files(&plan, &mut instance);
+        let (config, live) = self.files(&plan, &mut instance, findings);
         instance.add_files(context, &plan, config, live, findings);
+        install_on_class_path(context, &plan, &own.plugins, &mut instance, findings);
         instance.objects.push(instance.object(STATEFUL_SET, Map::new()));
         if self.has_jolokia() {
             instance.ports.push(NamedPort::new("jolokia", own.roll_gate.port.0));
@@ -154,17 +160,21 @@ impl<'a> Nodes<'a> {
     }
 
     /// Returns the files that a node reads at its start, and those that it reads again.
-    fn files(&self, plan: &InstancePlan, instance: &mut Instance) -> (Files, Files) {
+    fn files(&self, plan: &InstancePlan, instance: &mut Instance, findings: &mut Findings) -> (Files, Files) {
         let Nodes { context, pool, .. } = *self;
+        let (server, mut logging) = (properties::server(self), pool.workload.logging.clone());
+        reporters::check(context, pool, &server, findings);
+        self.tiering.check(context, pool, findings);
+        self.tiering.equip(instance, &mut logging);
         let mut config = Files::default();
         config
-            .properties("server.properties", &properties::server(self))
+            .properties("server.properties", &server)
             .text(dialect::POD_FILE, properties::pod(self, None))
             .file("start.sh", self.controller.as_ref().map_or("kafka/start.sh", ControllerRole::start_script))
             .file("functions.sh", "part/functions.sh")
             .file("fallback.sh", "part/fallback.sh")
             .file("node.sh", "part/node.sh")
-            .text(plan.java.log4j_file(), plan.java.log4j(&pool.workload.logging));
+            .text(plan.java.log4j_file(), plan.java.log4j(&logging));
         properties::overrides(self, &mut config);
         oauth::add_files(context, instance, &mut config);
         let mut live = Files::default();

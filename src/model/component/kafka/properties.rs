@@ -63,7 +63,7 @@ pub fn server(nodes: &Nodes) -> Properties {
     telemetry(context, &mut properties);
     let authorizer = if metadata.is_in_zookeeper() { Authorizer::Zookeeper } else { Authorizer::Kraft };
     authorize(context, authorizer, if pool.roles.is_controller { kraft.implied_users() } else { &[] }, &mut properties);
-    properties.overlay(&pool.workload.config);
+    nodes.tiering.properties(context, properties.overlay(&pool.workload.config));
     keep_jmx(&context.version(&pool.workload.version), &[""], &mut properties);
     properties
 }

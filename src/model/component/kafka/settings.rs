@@ -10,6 +10,7 @@ use crate::model::part::disk::Disk;
 use crate::model::part::format::{NodeId, Port, Replicas, Seconds};
 use crate::model::part::listener::Listener;
 use crate::model::part::placement::Placement;
+use crate::model::part::plugin::Plugin;
 use crate::model::part::probe::{Probe, Probes};
 use crate::model::part::resources::Resources;
 use crate::model::part::role::Role;
@@ -58,6 +59,9 @@ component! {
     client_listener: String = "internal".to_string(),
     /// Authorization with ACLs. Unset: everybody who can connect may do everything.
     authorization: Option<Authorization> = None,
+    /// Jars that each broker installs on its class path before it starts, by name: `{ url: URL, checksum: sha256:... }`. They
+    /// can be reporters, authorizers or tiered storage.
+    plugins: IndexMap<String, Plugin> = IndexMap::new(),
     /// Settings for single brokers, by broker id.
     brokers: IndexMap<String, Broker> = IndexMap::new(),
     /// Further StatefulSets of nodes, by name. They inherit the settings of this section. With pools, `replicas` may be 0 here.

@@ -1,29 +1,126 @@
-//! Checks the client with which tiered storage keeps its metadata in a topic. It takes only the address and the protocol from
-//! its listener (`RemoteLogManager.configureRLMM`), and the broker stops if it cannot connect.
+//! The client with which tiered storage keeps its metadata in a topic. Kafka gives it only the address and the protocol of a
+//! listener (`RemoteLogManager.configureRLMM`), and stops the broker if it cannot connect.
 
 use kube_verdict::source::{Findings, excerpt};
 
-use crate::model::component::derived::UNWIRED_CLIENT;
-use crate::model::resolved::{Context, Pool};
+use super::of_brokers;
+use crate::model::part::listener::Listener;
+use crate::model::part::logging::{Level, Logging};
+use crate::model::resolved::{Context, Instance, Pool, Properties, Security, TIERED_STORAGE, UNWIRED_CLIENT};
 
 const LISTENER: &str = "remote.log.metadata.manager.listener.name";
+const MANAGER: &str = "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager";
+/// The prefix of the client's properties, unless the user has changed its beginning.
+const CLIENT: &str = "rlmm.config.remote.log.metadata.common.client.";
 
-pub fn check(context: &Context, pool: &Pool, findings: &mut Findings) {
-    let (kafka, workload) = (&context.values.kafka, &pool.workload);
-    let get = |property: &str| workload.config.get(property).map(|value| value.trim());
-    let is_on = get("remote.log.storage.system.enable").is_some_and(|switch| switch.eq_ignore_ascii_case("true"));
-    let Some(name) = get(LISTENER).filter(|_| is_on && pool.roles.is_broker) else { return };
-    let path = pool.path(&["config", LISTENER]);
-    let Some(listener) = kafka.listeners.get(&name.to_lowercase()) else {
-        let sentence = format!("brokers do not start, because they have no listener `{}`", excerpt(name));
-        let fix = format!("write `{}`", kafka.inter_broker_listener.to_uppercase());
-        return context.warning(findings, UNWIRED_CLIENT, &path, sentence, fix);
-    };
-    let prefix = get("remote.log.metadata.manager.impl.prefix").unwrap_or("rlmm.config.");
-    let prefix = format!("{prefix}remote.log.metadata.common.client.");
-    let sets = |property: &&str| workload.sets(&format!("{prefix}{property}"));
-    let has_topic = get("remote.log.metadata.manager.class.name")
-        .is_none_or(|class| class.ends_with(".TopicBasedRemoteLogMetadataManager"));
+/// How the client of one pool connects.
+pub enum MetadataClient {
+    /// The pool keeps no such metadata in a topic.
+    Absent,
+    /// Its listener asks for nothing.
+    Open,
+    /// As brokers connect to each other. No other login exists before the provisioning Job has run.
+    AsBroker(Box<Security>),
+    /// The user's properties with this prefix say how.
+    Manual(String),
+}
+
+fn property<'a>(pool: &'a Pool, name: &str) -> Option<&'a str> {
+    pool.workload.config.get(name).map(|value| value.trim())
+}
+
+fn named_listener<'a>(context: &'a Context, pool: &Pool) -> Option<&'a Listener> {
+    context.values.kafka.listeners.get(&property(pool, LISTENER)?.to_lowercase())
+}
+
+impl MetadataClient {
+    pub fn of(context: &Context, pool: &Pool) -> MetadataClient {
+        let is_on = property(pool, TIERED_STORAGE).is_some_and(|switch| switch.eq_ignore_ascii_case("true"));
+        let has_topic = property(pool, "remote.log.metadata.manager.class.name").is_none_or(|class| class == MANAGER);
+        if !is_on || !has_topic || !pool.roles.is_broker {
+            return MetadataClient::Absent;
+        }
+        if named_listener(context, pool).is_some_and(|listener| listener.protocol() == "PLAINTEXT") {
+            return MetadataClient::Open;
+        }
+        let prefix = property(pool, "remote.log.metadata.manager.impl.prefix")
+            .map_or(CLIENT.to_owned(), |own| CLIENT.replace("rlmm.config.", own));
+        let names = pool.workload.config.keys().chain(pool.workload.config_from_secrets.keys());
+        let is_of_connection =
+            |name: &str| ["bootstrap.", "security.", "ssl.", "sasl."].iter().any(|start| name.starts_with(start));
+        if prefix != CLIENT || names.filter_map(|name| name.strip_prefix(CLIENT)).any(is_of_connection) {
+            return MetadataClient::Manual(prefix);
+        }
+        MetadataClient::AsBroker(Box::new(of_brokers(&context.values.kafka)))
+    }
+
+    /// Completes properties that have those of the user already.
+    pub fn properties(&self, context: &Context, properties: &mut Properties) {
+        // Kafka's defaults for the topic need three brokers.
+        let few =
+            context.facts.brokers.as_ref().filter(|kafka| kafka.brokers < 3 && !matches!(self, MetadataClient::Absent));
+        for (name, number) in
+            few.iter().flat_map(|kafka| [("replication.factor", kafka.replication()), ("min.isr", kafka.min_isr())])
+        {
+            let name = format!("rlmm.config.remote.log.metadata.topic.{name}");
+            if properties.get(&name).is_none() {
+                properties.set(&name, number);
+            }
+        }
+        if let MetadataClient::AsBroker(security) = self {
+            security.properties(
+                &[CLIENT],
+                properties.set(LISTENER, context.values.kafka.inter_broker_listener.to_uppercase()),
+            );
+        }
+    }
+
+    /// Mounts its Secrets, and keeps them out of the log: some versions of Kafka print the client's properties at `INFO`.
+    pub fn equip(&self, instance: &mut Instance, logging: &mut Logging) {
+        if let MetadataClient::AsBroker(security) = self {
+            security.equip(&[CLIENT], instance);
+            logging.loggers.entry(MANAGER.to_owned()).or_insert(Level::Warn);
+        }
+    }
+
+    pub fn check(&self, context: &Context, pool: &Pool, findings: &mut Findings) {
+        let Some(name) = property(pool, LISTENER) else { return };
+        let between = context.values.kafka.inter_broker_listener.to_uppercase();
+        let mut warn = |sentence: String, fix: String| {
+            context.warning(findings, UNWIRED_CLIENT, &pool.path(&["config", LISTENER]), sentence, fix)
+        };
+        match (self, named_listener(context, pool)) {
+            (MetadataClient::AsBroker(_), _) if !name.eq_ignore_ascii_case(&between) => warn(
+                format!("brokers cannot connect to a listener `{}`, so tiered storage uses `{between}`", excerpt(name)),
+                "remove this property".to_owned(),
+            ),
+            (MetadataClient::Manual(_), None) => {
+                warn(
+                    format!("brokers do not start, because they have no listener `{}`", excerpt(name)),
+                    format!("write `{between}`"),
+                );
+            }
+            (MetadataClient::Manual(prefix), Some(listener)) => {
+                let missing = lacking(listener, |name| pool.workload.sets(&format!("{prefix}{name}")));
+                if !missing.is_empty() {
+                    warn(
+                        format!(
+                            "brokers stop, because the metadata client of tiered storage lacks {}",
+                            missing.join(", ")
+                        ),
+                        format!(
+                            "set each after `{prefix}`; or remove all its TLS and SASL settings, and cpgen sets them"
+                        ),
+                    );
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Returns the properties that a client needs for a listener and does not set.
+fn lacking(listener: &Listener, sets: impl Fn(&str) -> bool) -> Vec<&'static str> {
     // Any property of a row is enough.
     let needs: [(bool, &[&str]); 4] = [
         (
@@ -34,14 +131,8 @@ pub fn check(context: &Context, pool: &Pool, findings: &mut Findings) {
         (listener.authentication.is_some(), &["sasl.mechanism"]),
         (listener.authentication.is_some(), &["sasl.jaas.config"]),
     ];
-    let unmet = needs.iter().filter(|(is_needed, properties)| *is_needed && !properties.iter().any(sets));
-    let missing: Vec<&str> = unmet.map(|(_, properties)| properties[0]).collect();
-    if has_topic && !missing.is_empty() && !sets(&"bootstrap.servers") {
-        let sentence =
-            format!("brokers stop, because the metadata client of tiered storage lacks {}", missing.join(", "));
-        let fix = format!(
-            "set each after `{prefix}`, in `config` or `configFromSecrets`; PEM stores also need their `type`, and a key its certificate chain"
-        );
-        context.warning(findings, UNWIRED_CLIENT, &path, sentence, fix);
-    }
+    let unmet = needs
+        .iter()
+        .filter(|(is_needed, names)| *is_needed && !sets("bootstrap.servers") && !names.iter().any(|name| sets(name)));
+    unmet.map(|(_, names)| names[0]).collect()
 }

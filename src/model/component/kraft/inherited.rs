@@ -129,7 +129,7 @@ fn fix(context: &Context, controllers: &Workload, name: &str, value: &str) -> Op
     if !controllers.enabled {
         (is_plugin || is_in(ENFORCED, name)).then_some("set it on the external controllers too")
     } else if is_plugin {
-        Some("set it in kraft.config too, and give controllers the jar: in kraft.image, or kraft.volumes and CLASSPATH")
+        Some("set it in kraft.config too, and give controllers the jar in kraft.plugins")
     } else if is_in(GRANTS, name) && controllers.sets(super::AUTHORIZER) {
         Some("set it in kraft.config too, or use kafka.authorization")
     } else if needs_provider(value) && is_inherited(context, name) {

@@ -16,12 +16,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::model::component::derived::{hold_for_quorum, refuse_derived, statefulset_strategy};
+use crate::model::component::derived::{hold_for_quorum, install_on_class_path, refuse_derived, statefulset_strategy};
 use crate::model::component::{Component, License};
 use crate::model::part::disk::Disk;
 use crate::model::part::format::{self, ClusterId, NodeId, Replicas, Seconds};
 use crate::model::part::listener::{CONTROLLER_PORT, Listener};
 use crate::model::part::placement::Placement;
+use crate::model::part::plugin::Plugin;
 use crate::model::part::probe::{Probe, Probes};
 use crate::model::part::resources::{HeapRule, Resources};
 use crate::model::part::role::Role;
@@ -64,6 +65,8 @@ component! {
     listeners: IndexMap<String, Listener> = IndexMap::from([(listeners::DEFAULT.to_owned(), Listener::of_controllers())]),
     /// Name of the listener that brokers and controllers dial.
     listener: String = listeners::DEFAULT.to_owned(),
+    /// Jars for the class path of controllers, as in `kafka.plugins`. Controllers run authorizers and topic policies.
+    plugins: IndexMap<String, Plugin> = IndexMap::new(),
     /// Controller ids (`node.id`).
     node_ids: NodeIds = NodeIds::default(),
     /// The disk of each controller.
@@ -267,6 +270,7 @@ fn controller(
     context.values.kafka.guard_disks(&mut live);
     hold_for_quorum(&mut instance, &mut live, &controllers.hosts);
     instance.add_files(context, &plan, config, live, findings);
+    install_on_class_path(context, &plan, &own.plugins, &mut instance, findings);
     instance.add_objects(&plan, STATEFUL_SET);
     if own.format_guard.enabled {
         instance.add_peer_port(NamedPort::new("jolokia", own.format_guard.port.0));

@@ -3,6 +3,7 @@
 mod properties;
 mod script;
 mod settings;
+mod startup;
 mod truststore;
 
 pub use settings::{Ksql, Mode, Queries};
@@ -39,7 +40,7 @@ pub const COMPONENT: Component = Component {
     chart_name: "cp-ksql-server",
     chart_ports: &[("rest", "ksql-server")],
     shared_templates: "configmap configmap-agent configmap-exporter configmap-live configmap-program configmap-queries deployment ingress \
-                       networkpolicy poddisruptionbudget service service-external service-headless serviceaccount statefulset",
+                       configmap-startup networkpolicy poddisruptionbudget service service-external service-headless serviceaccount statefulset",
     interfaces: Some(interfaces),
     resolve,
 };
@@ -166,8 +167,7 @@ fn environment(kafka: &Kafka, own: &Ksql, template: &str) -> Vec<Value> {
     if template == DEPLOYMENT {
         list.push(env_from_field("CPGEN_POD_IP", "status.podIP"));
     }
-    // The user's own exporter rules may lack the number of queries.
-    if own.mode == Mode::Headless && own.exporter.enabled && own.exporter.rules.is_none() {
+    if own.mode == Mode::Headless && startup::shows_queries(own) {
         list.push(env("CPGEN_QUERIES_PORT", own.exporter.port.0));
     }
     list
@@ -187,11 +187,12 @@ fn instance<'a>(
     let headless = own.mode == Mode::Headless;
     let http = HttpSecurity::new(&own.tls, &own.authentication);
     let template = context.workload_template();
+    let started = |otherwise| if startup::shows_queries(own) { Handler::Script("started.sh") } else { otherwise };
     // A headless server has no REST interface to check. Its process ends if it cannot continue.
     let probes = if headless {
-        [Handler::None, Handler::Script("ready.sh"), Handler::None]
+        [started(Handler::None), Handler::Script("ready.sh"), Handler::None]
     } else {
-        [Handler::Tcp("rest"), http.answers("/healthcheck", false), Handler::Tcp("rest")]
+        [started(Handler::Tcp("rest")), http.answers("/healthcheck", false), Handler::Tcp("rest")]
     };
     let plan = InstancePlan {
         component: &COMPONENT,
@@ -238,6 +239,8 @@ fn instance<'a>(
     if headless {
         live.file("ready.sh", "ksql/ready.sh");
     }
+    startup::add_probe(own, &mut live);
+    instance.startup = startup::needs(context, own);
     add_client_files(context, &plan, &mut instance, kafka, config, live, findings);
     if let Some(text) = own.queries.text().filter(|_| headless) {
         let mut queries = Files::default();

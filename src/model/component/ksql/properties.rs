@@ -2,7 +2,7 @@ use serde_json::json;
 
 use super::{COMPONENT, Ksql, Mode, PORT};
 use crate::model::component::derived::PLUGINS;
-use crate::model::resolved::{Context, HttpSecurity, Instance, Kafka, Properties, with_jmx};
+use crate::model::resolved::{Context, HttpSecurity, Instance, Kafka, Properties, keep_jmx, with_jmx};
 
 /// The prefix of the properties for Schema Registry.
 pub(super) const REGISTRY: &str = "ksql.schema.registry.";
@@ -76,6 +76,6 @@ pub fn server(context: &Context, own: &Ksql, service: &str, kafka: &Kafka) -> Pr
     if !own.extensions.is_empty() {
         properties.set("ksql.extension.dir", PLUGINS);
     }
-    properties.overlay(&own.config);
+    keep_jmx(&context.version(&own.version), &["ksql.streams."], properties.overlay(&own.config));
     properties
 }

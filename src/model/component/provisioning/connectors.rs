@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::Scope;
+use super::{OffsetRequest, Scope};
 use crate::model::part::secret::SecretKey;
 use crate::model::resolved::{
     Context, HttpServer, MAIN, check_reference, connector_secret, holds_secret, looks_secret,
@@ -25,6 +25,11 @@ pub struct Connector {
     pub config_from_secrets: IndexMap<String, SecretKey>,
     /// Restart it if it has failed when the Job runs.
     pub auto_restart: bool,
+    /// Let the provisioning watcher restart it and its tasks after every failure, with pauses that grow from ten seconds to ten
+    /// minutes. A connector that somebody has paused stays paused.
+    pub restart_on_failure: bool,
+    /// Reset or set its offsets, once: `{ id: replay-1, reset: true }`. The Job stops the connector meanwhile.
+    pub offsets: Option<OffsetRequest>,
 }
 
 impl Default for Connector {
@@ -35,6 +40,8 @@ impl Default for Connector {
             config: IndexMap::new(),
             config_from_secrets: IndexMap::new(),
             auto_restart: true,
+            restart_on_failure: false,
+            offsets: None,
         }
     }
 }
@@ -63,6 +70,8 @@ pub enum ConnectorState {
 /// The first versions of Connect that can stop connectors (KIP-875), and read their Secrets from a folder (KIP-632).
 const STOPS: (u32, u32) = (7, 5);
 const READS_SECRETS: (u32, u32) = (6, 1);
+/// The first one that creates a connector without starting it (KIP-980), so that its offsets can come first.
+const SETS_OFFSETS: (u32, u32) = (7, 7);
 
 /// The Connect clusters as connectors name them. The first one is that of the section itself.
 fn clusters<'a>(context: &'a Context) -> impl Iterator<Item = (&'a str, &'a HttpServer)> {
@@ -83,8 +92,19 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
             continue;
         }
         super::mirrors::check(context, &path, connector, findings);
-        super::converters::check(context, &path, connector, findings);
+        super::offsets::check(context, &path, connector, findings);
         super::classes::check(context, &path, connector, findings);
+        if connector.restart_on_failure && !context.values.provisioning.watcher.enabled {
+            let (path, fix) =
+                ([&path[..], &["restartOnFailure"]].concat(), "remove `provisioning.watcher.enabled: false`");
+            context.warning(
+                findings,
+                "unsupported-connector",
+                &path,
+                "nothing restarts it, because the watcher is disabled",
+                fix,
+            );
+        }
         if !connector.config.contains_key("connector.class") {
             let fix = "add `connector.class` to its `config`: `GET /connector-plugins` of Connect lists the plugins";
             context.error(findings, "connector-class", &path, "the connector does not name its plugin", fix);
@@ -154,6 +174,7 @@ fn check_cluster(context: &Context, path: &[&str], connector: &Connector, findin
         }
     };
     needs(connector.state == ConnectorState::Stopped, "state", STOPS, "stop connectors");
+    needs(connector.offsets.is_some(), "offsets", SETS_OFFSETS, "take offsets from the values");
     needs(has_secrets, "configFromSecrets", READS_SECRETS, "read Secrets for connectors");
 }
 
@@ -166,9 +187,16 @@ pub fn wanted(scope: &Scope) -> Map<String, Value> {
         }
         let mut config = connector.config.clone();
         config.extend(connector.config_from_secrets.iter().map(|(name, at)| (name.clone(), connector_secret(at))));
-        json!({
+        let mut entry = json!({
             "server": server, "config": config, "state": connector.state, "autoRestart": connector.auto_restart,
-        })
+        });
+        if connector.restart_on_failure {
+            entry["restartOnFailure"] = true.into();
+        }
+        if let Some(request) = &connector.offsets {
+            entry["offsets"] = request.wanted();
+        }
+        entry
     };
     scope.connectors.into_iter().flatten().map(|(name, connector)| (name.clone(), one(connector))).collect()
 }

@@ -10,7 +10,8 @@ use super::super::derived::{
 };
 use super::kept::Used;
 use super::{
-    COMPONENT, Provisioning, Scope, connectors, index, schemas, servers, state, statements, teams, topics, users,
+    COMPONENT, Provisioning, Scope, connectors, groups, index, quotas, schemas, servers, state, statements, teams,
+    topics, users,
 };
 use crate::model::resolved::{
     Context, Files, Instance, InstancePlan, JOB, Kafka, MAIN, Properties, SecretFiles, TemplateObject, env,
@@ -166,6 +167,8 @@ fn sections(
         ("schemaRegistry", servers::wanted(registry.map(|server| (MAIN, server)), secrets)),
     ];
     if scope.team.is_none() {
+        sections.push(("clients", quotas::wanted(context)));
+        sections.push(("groups", groups::wanted(context)));
         sections.push(("statements", statements::wanted(context)));
         sections.push(("ksql", servers::wanted(statements::servers(context), secrets)));
     }

@@ -4,12 +4,14 @@
 mod acls;
 mod classes;
 mod connectors;
-mod converters;
 mod grants;
+mod groups;
 mod index;
 mod job;
 mod kept;
 mod mirrors;
+mod offsets;
+mod quotas;
 mod schemas;
 mod servers;
 mod state;
@@ -26,9 +28,12 @@ pub use connectors::Connector;
 pub(crate) use connectors::ConnectorState;
 pub use grants::ForeignGrants;
 pub(crate) use grants::foreign_grant;
+pub use groups::Group;
 pub(crate) use index::index;
 pub(crate) use job::LOGINS_VOLUME;
 pub(crate) use kept::matches as is_kept;
+pub use offsets::{OffsetRequest, PartitionOffset};
+pub use quotas::Quotas;
 pub use schemas::Schema;
 pub use teams::Team;
 pub use topics::Topic;
@@ -107,9 +112,14 @@ pub const COMPONENT: Component = Component {
 
 /// Returns the first section that the Job of a scope makes so.
 fn first_section(context: &Context, scope: &Scope) -> Option<&'static str> {
-    let of_queries = (scope.team.is_none() && !context.facts.statements.is_empty()).then_some("ksql");
+    let only_of_platform = [
+        ("ksql", context.facts.statements.len()),
+        ("groups", context.values.groups.len()),
+        (quotas::SECTION, context.values.client_quotas.len()),
+    ];
+    let of_platform = only_of_platform.into_iter().find(|(_, entries)| scope.team.is_none() && *entries > 0);
     let of_users = users::is_any(context, scope).then_some("users");
-    scope.sections().first().copied().or(of_users).or(of_queries)
+    scope.sections().first().copied().or(of_users).or(of_platform.map(|(section, _)| section))
 }
 
 fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
@@ -131,6 +141,8 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         connectors::check(context, scope, findings);
     }
     users::check_open(context, findings);
+    groups::check(context, findings);
+    quotas::check(context, findings);
     check_record(context, findings);
     check_throttle(context, &["provisioning", "moveThrottle"], &context.values.provisioning.move_throttle, findings);
     let shared = job::Shared {

@@ -126,6 +126,10 @@ fn strictness(context: &Context) -> Option<(Severity, &'static str)> {
 }
 
 impl Schema {
+    pub(crate) fn is_absent(&self) -> bool {
+        self.state == Presence::Absent
+    }
+
     fn declared(&self) -> Option<Declared<'_>> {
         let references = self.references.iter().map(|one| registry::Reference {
             name: &one.name,
@@ -176,7 +180,7 @@ fn check_references(
             check_name(context, &path, subject, findings);
         }
         match schemas.get(subject) {
-            Some(other) if other.state == Presence::Absent => {
+            Some(other) if other.is_absent() => {
                 let sentence = format!("`{}` is deleted, which this schema needs", excerpt(subject));
                 let fix = "keep the subject, or remove the reference";
                 context.error(findings, "unknown-subject", &path, sentence, fix);
@@ -206,7 +210,7 @@ fn fitting(text: &str) -> String {
 /// Returns the schemas as the program reads them.
 pub fn wanted(scope: &Scope) -> Map<String, Value> {
     let one = |schema: &Schema| {
-        if schema.state == Presence::Absent {
+        if schema.is_absent() {
             return json!({ "absent": true });
         }
         let format = schema.file.as_deref().and_then(Format::of_file).map(Format::name);

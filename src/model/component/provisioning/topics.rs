@@ -30,6 +30,12 @@ pub struct Topic {
     pub config: IndexMap<String, String>,
 }
 
+impl Topic {
+    pub(crate) fn is_absent(&self) -> bool {
+        self.state == Presence::Absent
+    }
+}
+
 /// Should it exist?
 #[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -62,7 +68,7 @@ pub fn check(context: &Context, scopes: &[Scope], kafka: &Kafka, findings: &mut 
             refuse_state(context, "Kafka", name, findings);
             continue;
         }
-        if topic.state == Presence::Absent {
+        if topic.is_absent() {
             continue;
         }
         let time = topic.config.get(RETENTION).and_then(|time| time.trim().parse().ok());

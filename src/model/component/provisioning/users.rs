@@ -6,11 +6,10 @@ use serde_json::{Map, Value, json};
 
 use super::Scope;
 use super::acls::{self, ALL, Acl};
+use super::quotas::{Quotas, check_default_name};
 use super::topics::Presence;
 use crate::model::part::binding::Binding;
-use crate::model::part::format::Count;
 use crate::model::part::listener::Listener;
-use crate::model::part::quantity::Bytes;
 use crate::model::part::sasl::Mechanism;
 use crate::model::part::secret::SecretKey;
 use crate::model::part::tls::ClientAuth;
@@ -31,7 +30,8 @@ pub struct User {
     /// All ACLs of the user. The Job removes others; that of a team only those that the team has set. Unset:
     /// its ACLs stay as they are.
     pub acls: Option<Vec<Acl>>,
-    /// All quotas of the user, for each broker. The Job removes others. Unset: its quotas stay as they are.
+    /// All quotas of the user, for each broker. The Job removes others. Unset: its quotas stay as they are. Those
+    /// of the user `*` are the default for all users.
     pub quotas: Option<Quotas>,
     /// `cpgen secrets` writes the Secret `PLATFORM-USER-binding` with all that the user's application needs (Service Binding):
     /// `{ namespace: shop }`. It needs `authentication`.
@@ -66,20 +66,6 @@ impl UserAuthentication {
     }
 }
 
-/// Quotas of a user, for each broker.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
-#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-pub struct Quotas {
-    /// Bytes per second that it may write.
-    pub producer_byte_rate: Option<Bytes>,
-    /// Bytes per second that it may read.
-    pub consumer_byte_rate: Option<Bytes>,
-    /// Share of the time of a broker's threads, in percent of one thread.
-    pub request_percentage: Option<Count>,
-    /// Topics and partitions per second that it may create or delete.
-    pub controller_mutation_rate: Option<Count>,
-}
-
 /// Reports users that could not log in, and permissions that have no effect.
 pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
     let of_components = component_logins(context);
@@ -94,6 +80,7 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
             continue;
         }
         check_managed(context, &path, user, findings);
+        check_default_name(context, &path, name, findings);
         match &user.authentication {
             Some(login) => check_login(context, &path, login, findings),
             None => check_identity(context, &path, name, findings),
@@ -263,16 +250,7 @@ fn one(name: &str, user: &User, secrets: &mut SecretFiles) -> Value {
         fields.insert("acls".into(), acls.iter().filter_map(Acl::wanted).collect());
     }
     if let Some(quotas) = &user.quotas {
-        let rate = |rate: &Option<Bytes>| rate.as_ref().map(Bytes::count);
-        let number = |number: Option<Count>| number.map(|number| u64::from(number.0));
-        let all = [
-            ("producer_byte_rate", rate(&quotas.producer_byte_rate)),
-            ("consumer_byte_rate", rate(&quotas.consumer_byte_rate)),
-            ("request_percentage", number(quotas.request_percentage)),
-            ("controller_mutation_rate", number(quotas.controller_mutation_rate)),
-        ];
-        let set = all.into_iter().filter_map(|(name, number)| Some((name.to_string(), number?.into())));
-        fields.insert("quotas".into(), Value::Object(set.collect()));
+        fields.insert("quotas".into(), quotas.wanted().into());
     }
     Value::Object(fields)
 }

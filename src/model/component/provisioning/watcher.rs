@@ -21,7 +21,8 @@ use crate::model::resolved::{
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Watcher {
-    /// Deploy it. `false`: a revert and a new password take effect only when a Job runs.
+    /// Deploy it. `false`: a revert and a new password take effect only when a Job runs, and `restartOnFailure` has
+    /// no effect.
     pub enabled: bool,
     /// CPU and memory.
     pub resources: Resources,
@@ -29,7 +30,7 @@ pub struct Watcher {
 
 impl Default for Watcher {
     fn default() -> Watcher {
-        Watcher { enabled: true, resources: Resources::of("10m", "384Mi") }
+        Watcher { enabled: true, resources: Resources::of("100m", "384Mi") }
     }
 }
 
