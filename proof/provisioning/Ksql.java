@@ -4,7 +4,11 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +38,20 @@ public class Ksql {
             Pattern.CASE_INSENSITIVE);
     private static final Pattern INSERT =
             Pattern.compile("INSERT INTO \\w+ (?:WITH \\(QUERY_ID='(\\w+)'\\) )?SELECT .*;");
+    /** A stream that takes its columns from Schema Registry. */
+    private static final Pattern INFERRED = Pattern.compile("CREATE STREAM (\\w+) WITH \\(KAFKA_TOPIC='([^']+)'.*'AVRO'\\);");
+
     private static final Pattern TERMINATE = Pattern.compile("TERMINATE (\\w+);");
     private static final Set<String> SOURCES = new HashSet<>();
     private static final Set<String> QUERIES = new HashSet<>();
     private static KafkaProducer<String, String> commands;
+    private static String registry;
     private static boolean isReady = false;
     private static boolean wasLost = false;
 
     public static void main(String[] args) throws Exception {
+        registry = "https://" + args[0] + ":8081";
+        System.setProperty("javax.net.ssl.trustStore", args[2]);
         Properties client = new Properties();
         try (FileInputStream text = new FileInputStream(args[1])) {
             client.load(text);
@@ -117,6 +127,12 @@ public class Ksql {
             if (!QUERIES.contains(query)) throw new Problem(40001, "Unknown queryId: " + query);
             return store(request, "terminate/" + query + "/execute", () -> QUERIES.remove(query));
         }
+        Matcher inferred = INFERRED.matcher(request.path("ksql").asText());
+        if (inferred.matches()) {
+            requireSchema(inferred.group(2));
+            String stream = inferred.group(1).toUpperCase();
+            return store(request, "stream/`" + stream + "`/create", () -> SOURCES.add(stream));
+        }
         Matcher statement = STATEMENT.matcher(request.path("ksql").asText());
         boolean isWrong =
                 !statement.matches() || statement.group(1).equalsIgnoreCase("create") == (statement.group(5) == null);
@@ -135,6 +151,16 @@ public class Ksql {
             if (action.equals("create")) SOURCES.add(name);
             else SOURCES.remove(name);
         });
+    }
+
+    private static void requireSchema(String topic) throws Problem, IOException {
+        URI latest = URI.create(registry + "/subjects/" + topic + "-value/versions/latest");
+        HttpURLConnection request = (HttpURLConnection) latest.toURL().openConnection();
+        String login = Base64.getEncoder().encodeToString("registry:secret".getBytes(StandardCharsets.UTF_8));
+        request.setRequestProperty("Authorization", "Basic " + login);
+        if (request.getResponseCode() != 200)
+            throw new Problem(
+                    40001, "Schema for message values on topic '" + topic + "' does not exist in the Schema Registry.");
     }
 
     private static Object store(JsonNode request, String id, Runnable effect) throws Problem, IOException {

@@ -1,8 +1,6 @@
 //! Debezium comes into a real Connect through `connect.plugins`, and streams the rows of a real PostgreSQL into a topic.
 
 use std::fs;
-use std::io::{BufRead, BufReader, Write};
-use std::net::TcpListener;
 use std::os::unix::fs::{MetadataExt, chown};
 use std::os::unix::process::CommandExt;
 use std::path::PathBuf;
@@ -15,24 +13,24 @@ use tempfile::TempDir;
 use super::platform::{Platform, until};
 use super::pod::Manifests;
 use crate::real::build::Line;
-use crate::real::build::cache::{Inputs, artefact};
-use crate::real::build::command::{command, run};
+use crate::real::build::maven::Artifact;
 use crate::support::binary::{Run, finish};
 use crate::support::platform::{Objects, named};
 
-const COORDINATES: &str = "io.debezium:debezium-connector-postgres:3.3.1.Final:tar.gz:plugin";
-const FILE: &str = "debezium-connector-postgres-3.3.1.Final-plugin.tar.gz";
-const CHECKSUM: &str = "sha256:d7aaa6ff7f408bb082c43d46b5720087ea29e01502097c4f9622038117100fae";
+const DEBEZIUM: Artifact = Artifact {
+    coordinates: "io.debezium:debezium-connector-postgres:3.3.1.Final:tar.gz:plugin",
+    path: "io/debezium/debezium-connector-postgres/3.3.1.Final/debezium-connector-postgres-3.3.1.Final-plugin.tar.gz",
+    checksum: "sha256:d7aaa6ff7f408bb082c43d46b5720087ea29e01502097c4f9622038117100fae",
+};
 
 pub fn debezium_streams_rows_of_postgresql() {
     let mut platform = Platform::start(Line::V8, 1);
     let address = platform.address.clone();
     let database = Database::start(&address);
     database.run("CREATE TABLE orders (id int PRIMARY KEY, item text); INSERT INTO orders VALUES (1, 'teapot')");
-    serve_repository(&address);
+    let repository = DEBEZIUM.serve(&address).expect("Maven has it");
     let values = |checksum: &str| {
-        let plugin =
-            json!({ "maven": COORDINATES, "repository": format!("http://{address}:8080/maven"), "checksum": checksum });
+        let plugin = json!({ "maven": DEBEZIUM.coordinates, "repository": repository, "checksum": checksum });
         let config = json!({
             "connector.class": "io.debezium.connector.postgresql.PostgresConnector",
             "database.hostname": address, "database.user": "shop", "database.dbname": "postgres",
@@ -46,9 +44,9 @@ pub fn debezium_streams_rows_of_postgresql() {
             "topics": { "shop.public.orders": { "partitions": 1 } },
         })
     };
-    let wrong = install(&platform, &Objects::of(&values(&CHECKSUM.replace("d7", "00"))));
+    let wrong = install(&platform, &Objects::of(&values(&DEBEZIUM.checksum.replace("d7", "00"))));
     assert!(wrong.code == 1 && wrong.stderr.starts_with("plugin postgres: wrong checksum"), "{}", wrong.stderr);
-    let objects = Objects::of(&values(CHECKSUM));
+    let objects = Objects::of(&values(DEBEZIUM.checksum));
     let installed = install(&platform, &objects);
     assert!(installed.code == 0 && installed.stdout.contains("installed 7 jars"), "{}", installed.stderr);
     let properties = objects.file("orders-connect-config", "connect-distributed.properties");
@@ -57,7 +55,7 @@ pub fn debezium_streams_rows_of_postgresql() {
     plugins.iter().for_each(|folder| fs::create_dir_all(folder).expect("the image has it"));
     platform.folder.write("etc/connector-secrets/database/password", PASSWORD);
     platform.start_connect(&plugins.join(","));
-    Manifests::of(&platform, &values(CHECKSUM)).job("").ends(0, &["connector shop: created"]);
+    Manifests::of(&platform, &values(DEBEZIUM.checksum)).job("").ends(0, &["connector shop: created"]);
     let shows = |count: usize, last: &str| {
         let args = format!("--topic shop.public.orders --from-beginning --timeout-ms 60000 --max-messages {count}");
         platform.shows("kafka-console-consumer", &args, |records| records.contains(last))
@@ -84,27 +82,6 @@ fn install(platform: &Platform, objects: &Objects) -> Run {
     let mut java = Command::new(words.next().expect("a command"));
     java.args(words);
     finish(java, b"")
-}
-
-/// Serves the archive as a Maven repository does, until the tests end.
-fn serve_repository(address: &str) {
-    let folder = artefact("debezium", Inputs::new(COORDINATES), |place, log| {
-        let mut maven = command("mvn");
-        maven.args(["--batch-mode", "--quiet", "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy"]);
-        run(maven.arg(format!("-Dartifact={COORDINATES}")).arg(format!("-DoutputDirectory={}", place.display())), log)
-    });
-    let archive = fs::read(folder.expect("Maven has it").join(FILE)).expect("the archive");
-    let listener = TcpListener::bind((address, 8080)).expect("the port is free");
-    std::thread::spawn(move || {
-        for mut stream in listener.incoming().flatten() {
-            let head: Vec<String> =
-                BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
-            let wanted = format!("GET /maven/io/debezium/debezium-connector-postgres/3.3.1.Final/{FILE} HTTP/1.1");
-            let (status, body) = if head.first() == Some(&wanted) { (200, &archive[..]) } else { (404, &[][..]) };
-            let head = format!("HTTP/1.1 {status} \r\nContent-Length: {}\r\nConnection: close\r\n\r\n", body.len());
-            stream.write_all(&[head.as_bytes(), body].concat()).expect("the installer reads it");
-        }
-    });
 }
 
 const PASSWORD: &str = "only-in-the-secret";

@@ -131,15 +131,20 @@ fn a_statement_runs_once(platform: &Platform) {
     Manifests::of(platform, &again).job("").ends(1, &["already exists. Write CREATE OR REPLACE"]);
 }
 
+/// The settings of the registry that `start_servers` runs.
+pub fn secured_registry() -> Value {
+    json!({
+        "tls": { "secret": "registry", "password": { "secret": "registry", "key": "password" } },
+        "authentication": { "secret": "logins" },
+    })
+}
+
 fn references_follow_their_file(platform: &Platform) {
     let field = json!({ "name": "size", "type": "int" });
     platform.folder.write("old.avsc", super::record(&[], field.clone()));
     platform.folder.write("new.avsc", super::record(&["id"], field));
     platform.folder.write("list.avsc", r#"{ "type": "array", "items": "Cart" }"#);
-    let registry = json!({
-        "tls": { "secret": "registry", "password": { "secret": "registry", "key": "password" } },
-        "authentication": { "secret": "logins" },
-    });
+    let registry = secured_registry();
     let job =
         |schemas: Value| Manifests::of(platform, &json!({ "schemaRegistry": registry, "schemas": schemas })).job("");
     let list = json!({ "file": "list.avsc", "references": [{ "name": "Cart", "subject": "cart" }] });

@@ -12,6 +12,7 @@ mod pod;
 mod rendered;
 mod replication;
 mod site;
+mod streaming;
 
 use std::fs;
 use std::io::{BufRead, BufReader};
@@ -30,10 +31,12 @@ use moves::{a_failed_disk_is_drained_or_refused, no_job_waits_for_a_disk_that_fa
 use oauth::printed_clients_log_in_and_bad_tokens_do_not;
 use platform::{Platform, check};
 use pod::Manifests;
+use streaming::connectors_and_clients_are_looked_after;
 
 trials![
     the_jars_are_those_of_their_checked_source,
     the_second_day_does_no_harm,
+    connectors_and_clients_are_looked_after,
     random_histories_end_in_the_last_values,
     kafka_4_3_becomes_what_the_state_says,
     consumer_groups_of_kafka_4_3_are_measured,

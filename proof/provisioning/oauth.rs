@@ -12,6 +12,7 @@ use crate::real::build::cache::{Inputs, artefact};
 use crate::real::build::command::{command, run};
 use crate::real::build::{Line, conda, libraries, main_class};
 use crate::support::binary::{Run, finish};
+use crate::support::platform::Objects;
 
 const KEYCLOAK: &str = "26.7.3";
 
@@ -58,9 +59,30 @@ pub fn printed_clients_log_in_and_bad_tokens_do_not() {
     }
 
     assert_eq!(succeeds(list_topics(&site, "robot", &endpoint(&site, "token"))), "payments\n");
+    a_job_gets_its_own_token(&site);
     sleep(EXPIRY.saturating_sub(issued.elapsed()));
     fails(&list_topics(&site, "late", &format!("file:{}", site.path("late.jwt"))), REFUSED);
     broker.says("The JWT is no longer valid");
+}
+
+/// Another platform has this broker as its external Kafka.
+fn a_job_gets_its_own_token(site: &Site) {
+    let trust =
+        format!("ssl.truststore.type=\"PEM\" ssl.truststore.location=\"{}\"", site.path("mounted/keycloak/ca.crt"));
+    let module = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
+    site.folder.write(
+        "mounted/robot/clients",
+        format!("{module} required clientId=\"robot\" clientSecret=\"{CLIENT_SECRET}\" {trust};"),
+    );
+    let kafka = json!({
+        "bootstrap": "orders-kafka.secured.svc.cluster.local:9095",
+        "tls": { "secret": "orders-kafka-tls" },
+        "authentication": { "custom": { "mechanism": "OAUTHBEARER", "secret": "robot", "tokenUrl": endpoint(site, "token") } },
+    });
+    let objects = Objects::of(
+        &json!({ "name": "guest", "external": { "kafka": kafka }, "topics": { "gone": { "state": "absent" } } }),
+    );
+    site.start_pod(&objects, "guest-provisioning").says("1 unchanged, 0 failed");
 }
 
 /// Keycloak's claim `sub` is a random id, and `azp` has the name of the client.

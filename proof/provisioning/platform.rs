@@ -152,7 +152,7 @@ share.coordinator.state.topic.num.partitions=1
         let mut registry = self.source("Registry.java");
         self.add(registry.arg(&self.address).args([&self.path("registry.p12"), "password"]));
         let mut ksql = self.source("Ksql.java");
-        self.add(ksql.arg(&self.address).arg(self.path("client.properties")));
+        self.add(ksql.arg(&self.address).args(["client.properties", "truststore.jks"].map(|file| self.path(file))));
     }
 
     /// Starts Connect with this `plugin.path` as soon as the brokers answer.

@@ -25,17 +25,46 @@ struct Image {
 /// Returns an archive with all images of a line, under the names that `cpgen show images` prints.
 pub fn platform(line: Line) -> Result<PathBuf> {
     let (monitoring, platform): (Vec<_>, Vec<_>) = names(line)?.into_iter().partition(|name| is_monitoring(name));
-    let base = debian::base()?;
-    // The recorder judges properties like the servers of this line.
-    let environment = ["LANG=C.UTF-8".to_string(), format!("CONFLUENT_LINE={}", line.platform())];
-    let user = json!({"User": "appuser", "WorkingDir": "/home/appuser", "Env": environment, "Cmd": ["bash"]});
-    let layers = vec![base.clone(), debian::java(line)?, layers::kafka(line)?, classes::classes(line)?];
-    let mut images = vec![Image { names: platform, layers, settings: user.clone() }];
+    let mut images = vec![of_line(line, platform)?];
     // Prometheus and Alertmanager take long to build.
     if !monitoring.is_empty() && Scope::is_long() {
-        images.push(Image { names: monitoring, layers: vec![base, layers::monitoring()?], settings: user });
+        images.push(Image { layers: vec![debian::base()?, layers::monitoring()?], ..of_line(line, monitoring)? });
     }
     archive(line.image(), &images)
+}
+
+fn of_line(line: Line, names: Vec<String>) -> Result<Image> {
+    // The recorder judges properties like the servers of this line.
+    let environment = ["LANG=C.UTF-8".to_string(), format!("CONFLUENT_LINE={}", line.platform())];
+    let settings = json!({"User": "appuser", "WorkingDir": "/home/appuser", "Env": environment, "Cmd": ["bash"]});
+    let layers = vec![debian::base()?, debian::java(line)?, layers::kafka(line)?, classes::classes(line)?];
+    Ok(Image { names, layers, settings })
+}
+
+/// Writes images with Confluent's servers and converter in the place of the stand-ins, and returns their archive. `files` is
+/// laid out like the root of Confluent's images.
+pub fn with_servers(files: &Path, place: &Path) -> Result<PathBuf> {
+    let log = place.join("log");
+    fs::create_dir_all(place)?;
+    fs::write(&log, "")?;
+    let mut images = Vec::new();
+    // Connect would search the jars of the servers for plugins.
+    for (repositories, part) in [
+        (&["schema-registry", "kafka-rest", "ksqldb-server"][..], "."),
+        (&["kafka-connect"], "usr/share/java/kafka-serde-tools"),
+    ] {
+        let layer = place.join(repositories[0]);
+        fs::create_dir_all(layer.join("tree/opt/kafka/libs"))?;
+        fs::write(layer.join("tree/opt/kafka/libs/.wh.stand-ins.jar"), "")?;
+        run(command("cp").current_dir(files).args(["--archive", "--parents", part]).arg(layer.join("tree")), &log)?;
+        layers::pack(&layer, &log)?;
+        let is_own = |name: &String| repositories.iter().any(|repository| name.contains(repository));
+        let mut image = of_line(Line::V8, names(Line::V8)?.into_iter().filter(is_own).collect())?;
+        image.layers.push(layer);
+        images.push(image);
+    }
+    pack(&images, place, &log)?;
+    Ok(place.join("image.tar"))
 }
 
 /// Returns an archive with the pause image.

@@ -13,6 +13,7 @@ mod kafka;
 mod kubernetes;
 mod layers;
 mod line;
+pub mod maven;
 mod requirements;
 mod steps;
 mod store;
@@ -24,7 +25,7 @@ use anyhow::{Context, Result, ensure};
 
 use files::files_in;
 
-pub use image::runner as runner_image;
+pub use image::{runner as runner_image, with_servers as image_with_servers};
 pub use kubernetes::{Minor, etcd, kubernetes};
 pub use line::Line;
 pub use requirements::{CNI, requirements};

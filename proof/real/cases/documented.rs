@@ -22,7 +22,7 @@ pub const CASES: &[Case] = &[
 fn first_hour(stand: &mut Stand) -> Result<String> {
     let pages = pages();
     let readme = pages.iter().find(|page| page.path == Path::new("README.md")).context("there is no README")?;
-    run(stand, readme)
+    run(stand, readme, false)
 }
 
 /// Runs all other pages, even after one has failed. `CPGEN_PAGE` chooses one of them.
@@ -31,7 +31,7 @@ fn others(stand: &mut Stand) -> Result<String> {
     let (mut passed, mut failed) = (Vec::new(), Vec::new());
     for page in pages().iter().filter(|page| page.path.starts_with("docs")) {
         if page.path.ends_with(&chosen) && page.blocks().iter().any(|block| block.language == "bash") {
-            match run(stand, page) {
+            match run(stand, page, false) {
                 Ok(measured) => passed.push(format!("{}: {measured}", page.path.display())),
                 Err(error) => failed.push(format!("{error:#}")),
             }
@@ -42,11 +42,12 @@ fn others(stand: &mut Stand) -> Result<String> {
     Ok(passed.join("; "))
 }
 
-/// Runs the commands of a page in an empty folder, and removes what they have made.
-fn run(stand: &mut Stand, page: &Page) -> Result<String> {
+/// Runs the commands of a page in an empty folder, and removes what they have made. `has_servers` is true if the
+/// nodes have Confluent's servers.
+pub fn run(stand: &mut Stand, page: &Page, has_servers: bool) -> Result<String> {
     stand.clear()?;
     let before = namespaces(stand)?;
-    let measured = commands(&stand.cluster, page);
+    let measured = commands(&stand.cluster, page, has_servers);
     let mut made = namespaces(stand)?.into_iter().filter(|namespace| !before.contains(namespace));
     let removed = made.try_for_each(|namespace| remove_namespace(&stand.cluster, &namespace));
     let renewed = removed.and_then(|()| stand.cluster.renew_volumes(&[]));
@@ -54,11 +55,11 @@ fn run(stand: &mut Stand, page: &Page) -> Result<String> {
     measured.and_then(|measured| renewed.map(|()| measured))
 }
 
-fn commands(cluster: &Cluster, page: &Page) -> Result<String> {
+fn commands(cluster: &Cluster, page: &Page, has_servers: bool) -> Result<String> {
     let folder =
         PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("documented").join(page.path.file_name().context("a name")?);
     page.prepare(&folder);
-    let has_images = Scope::from_environment()? == Scope::Existing;
+    let has_images = has_servers || Scope::from_environment()? == Scope::Existing;
     let (mut count, mut left_out) = (0, 0);
     let blocks = page.blocks();
     // `cargo test` runs what comes after the last command for a cluster.

@@ -8,6 +8,7 @@ mod applying_model;
 mod backup;
 mod bitnami;
 mod booting;
+mod confluent;
 mod connecting;
 mod documented;
 mod essentials;
@@ -33,6 +34,7 @@ mod status;
 mod strict;
 mod surroundings;
 mod taking_over;
+mod tiering;
 mod upgrading;
 mod watching;
 
@@ -103,12 +105,16 @@ pub enum When {
     Long,
     /// Only in the long run, on the newest version.
     LongNewest,
+    /// Only by hand, because no package registry has Confluent's servers: see `confluent::FILES`.
+    WithServers,
 }
 
 impl When {
     /// `--include-ignored` adds the long cases to a core run, on the newest version only.
     fn minors(self, scope: Scope, arguments: &Arguments) -> &'static [Minor] {
         match (scope, self) {
+            (_, When::WithServers) if std::env::var_os(confluent::FILES).is_some() => &[Minor::Newest],
+            (_, When::WithServers) => &[],
             (Scope::Core, _) if arguments.include_ignored => &[Minor::Newest],
             (Scope::Existing, _) => &[Minor::Newest],
             (Scope::All, When::Newest | When::Long) => &[Minor::Newest, Minor::Oldest],
@@ -145,6 +151,8 @@ pub const CASES: &[&[Case]] = &[
     scaling::CASES,
     strict::CASES,
     applications::CASES,
+    tiering::CASES,
+    confluent::CASES,
     status::CASES,
     failover::CASES,
     backup::CASES,
@@ -210,6 +218,9 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     if chosen.iter().any(|(case, _)| ["gitops::flux", "strict::cert_manager"].contains(&case.name)) {
         build::go::build("add-ons")?;
         build::go::source_of("add-ons")?;
+    }
+    if chosen.iter().any(|(case, _)| case.name.starts_with("tiering::")) {
+        tiering::STORAGE.download()?;
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("helm::")) {
         crate::helm::program()?;

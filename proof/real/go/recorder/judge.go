@@ -105,7 +105,7 @@ func (c component) nearest(all tables, name, prefix string, behind []string) str
 
 // Says what is wrong with the properties of a file.
 func (c component) judgeAll(all tables, given map[string]string) []string {
-	found := slices.Concat(stores(given), pemPasswords(given), c.truststore(given))
+	found := slices.Concat(stores(given), pemPasswords(given), c.truststore(given), c.baseURI(given))
 	for name, value := range given {
 		found = append(found, c.judge(all, name, value)...)
 	}

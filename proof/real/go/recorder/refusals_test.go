@@ -47,3 +47,12 @@ func TestHeadlessStatements(t *testing.T) {
 		}
 	}
 }
+
+func TestABaseURIWithTLSNeedsAName(t *testing.T) {
+	for host, expected := range map[string]int{"10.244.3.11": 1, "": 0} {
+		given := map[string]string{"listeners": "https://0.0.0.0:1", "host.name": host}
+		if found := components["kafka-rest-start"].baseURI(given); len(found) != expected {
+			t.Error(host, found)
+		}
+	}
+}

@@ -5,6 +5,8 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"os"
+	"runtime"
 	"slices"
 	"strings"
 )
@@ -41,6 +43,7 @@ func metrics(component string) http.Handler {
 		fmt.Fprintf(response, "# TYPE recorder_up gauge\nrecorder_up{component=%q} 1\n", component)
 		if component == "ksql" {
 			fmt.Fprintln(response, `ksql_ksql_engine_query_stats_num_active_queries{ksql_service_id="recorded",} 1.0`)
+			fmt.Fprintln(response, `ksql_ksql_metrics_ksql_queries_query_status{ksql_query="recorded",status="RUNNING",} 1.0`)
 		}
 	})
 }
@@ -51,6 +54,9 @@ func (r record) serve(paths []string) error {
 		if err := serve(address, pages(paths)); err != nil {
 			return err
 		}
+	}
+	if r.Component == "ksql" {
+		go nameThread("CommandRunner")
 	}
 	if r.Exporter != "" {
 		return serve("0.0.0.0:"+r.Exporter, metrics(r.Component))
@@ -65,5 +71,21 @@ func serve(address string, handler http.Handler) error {
 		return err
 	}
 	go http.Serve(listener, handler)
+	return nil
+}
+
+// Keeps a thread with this name, as ksqlDB does once it has read its command topic.
+func nameThread(name string) {
+	runtime.LockOSThread()
+	exitOn(os.WriteFile("/proc/thread-self/comm", []byte(name), 0))
+	select {}
+}
+
+// Says why consumers of REST Proxy cannot follow their `base_uri`: it has `host.name`, and no certificate has a pod's IP.
+func (c component) baseURI(given map[string]string) []string {
+	isIP := net.ParseIP(strings.Trim(given["host.name"], "[]")) != nil
+	if c.table == "rest-proxy" && isIP && strings.HasPrefix(given["listeners"], "https:") && given["advertised.listeners"] == "" {
+		return []string{"clients cannot verify the certificate at a base_uri with the IP in host.name"}
+	}
 	return nil
 }
