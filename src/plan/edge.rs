@@ -26,12 +26,13 @@ pub(crate) struct Transition<'a> {
 impl<'a> Transition<'a> {
     pub fn new(old: impl Iterator<Item = Value>, new: &'a [Object], namespace: &str, minor: Minor) -> Transition<'a> {
         let mut transition = Transition { diff: Diff::default(), objects: new, namespace: namespace.to_owned(), minor };
-        let old = old
+        let mut old: Vec<_> = old
             .filter(|value| !is_carried_values(value))
             .map(|value| transition.object(value, "the cluster"))
             .collect();
         let new = new.iter().filter(|object| !is_carried_values(&object.value));
-        let new = new.map(|object| transition.object(object.value.clone(), &object.template)).collect();
+        let mut new: Vec<_> = new.map(|object| transition.object(object.value.clone(), &object.template)).collect();
+        diff::complete_namespaces(&mut old, &mut new, namespace);
         transition.diff = assess(old, new, minor).0;
         let lost = transition.diff.claims.iter().filter(|claims| claims.fate == Fate::Lost).map(|claims| diff::Risk {
             stake: Stake::Data,

@@ -69,3 +69,12 @@ fn diff_does_not_show_them() {
     lab.cpgen("render -f old.yaml --output-dir old");
     lab.cpgen("diff old new.yaml -n streaming");
 }
+
+#[test]
+fn values_without_a_namespace_equal_what_they_have_applied() {
+    let lab = Lab::new(&[("anywhere", json!({ "namespace": null, "monitoring": { "enabled": true } }))]);
+    let mut world = lab.installed("anywhere");
+    assert!(world.of_kind("PrometheusRule").count() > 0);
+    let said = lab.ends(&mut world, "-f anywhere.yaml --dry-run", 0, &["0 added, 0 changed, 0 removed"]).said;
+    assert!(!said.contains("no record"), "{said}");
+}

@@ -8,6 +8,7 @@ mod stages;
 
 use std::path::Path;
 
+use kube_verdict::diff::complete_namespaces;
 use kube_verdict::schema::Minor;
 use kube_verdict::source::{Findings, visible};
 
@@ -27,9 +28,10 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
     };
     let mut findings = Findings::default();
     let reader = side::SideReader { args, minor };
-    let old = reader.read(&args.old, args.old_is, &mut findings)?;
-    let new = reader.read(&args.new, args.new_is, &mut findings)?;
+    let mut old = reader.read(&args.old, args.old_is, &mut findings)?;
+    let mut new = reader.read(&args.new, args.new_is, &mut findings)?;
     output.warn(findings);
+    complete_namespaces(&mut old.objects, &mut new.objects, &args.namespace);
     let (mut diff, unchecked) = assess(reader.without_marks(old.objects, &new.objects), new.objects, minor);
     let minds_unstaged = args.fail_on == FailOn::Unstaged;
     let (reviews, unused) = review::Reviewer { old: &old.origins, new: &new.origins, minds_unstaged }.review(&mut diff);

@@ -12,6 +12,12 @@ use crate::pod::pod_template_path;
 /// apply (a three-way merge) and server-side apply agree on that.
 pub fn applied(old: &Object, new: &Object) -> Value {
     let mut applied = new.written.clone();
+    // kubectl adds the namespace of its context.
+    if let (Some(namespace), Some(Value::Object(metadata))) =
+        (new.stored.pointer("/metadata/namespace"), applied.get_mut("metadata"))
+    {
+        metadata.insert("namespace".to_owned(), namespace.clone());
+    }
     if old.api_version != new.api_version {
         return applied;
     }

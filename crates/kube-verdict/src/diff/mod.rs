@@ -24,7 +24,7 @@ mod versions;
 
 pub use change::{Change, What};
 pub use claims::{Claims, Fate};
-pub use object::{Id, Object, Origin};
+pub use object::{Id, Object, Origin, complete_namespaces};
 pub use outcome::{Diff, Outcome, Status, diff};
 pub use path::{Path, Step};
 pub use restarts::{Pods, Restart};

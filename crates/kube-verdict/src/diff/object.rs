@@ -1,3 +1,4 @@
+use std::collections::HashSet;
 use std::fmt;
 use std::sync::Arc;
 
@@ -70,20 +71,35 @@ impl Object {
         let prefix = text("/metadata/generateName");
         let name = Some(text("/metadata/name")).filter(|name| !name.is_empty()).unwrap_or(prefix);
         let group = api_version.split_once('/').map_or("", |(group, _)| group).to_owned();
-        let id = Id { group, kind, namespace, name };
-        let mut stored = stored(&written, &api_version, &id.kind, minor);
-        if let Some(metadata) = stored.get_mut("metadata").and_then(Value::as_object_mut)
-            && !id.namespace.is_empty()
-        {
-            metadata.insert("namespace".to_owned(), id.namespace.as_str().into());
+        let stored = stored(&written, &api_version, &kind, minor);
+        let id = Id { group, kind, namespace: String::new(), name };
+        let mut object = Object { id, api_version, written, stored, origin, reloads: false };
+        object.put_into(namespace);
+        object
+    }
+
+    fn put_into(&mut self, namespace: String) {
+        if let Some(Value::Object(metadata)) = self.stored.get_mut("metadata").filter(|_| !namespace.is_empty()) {
+            metadata.insert("namespace".to_owned(), namespace.as_str().into());
         }
-        Object { id, api_version, written, stored, origin, reloads: false }
+        self.id.namespace = namespace;
     }
 
     /// True if a controller made this object for another one, and removes it with that one.
     pub fn has_controller(&self) -> bool {
         let owners = self.written.pointer("/metadata/ownerReferences").and_then(Value::as_array);
         owners.into_iter().flatten().any(|owner| owner.get("controller") == Some(&Value::Bool(true)))
+    }
+}
+
+/// Puts custom resources without a namespace into `namespace`, if another object shows that their kind is namespaced.
+/// [`Object::new`] knows that only of built-in kinds.
+pub fn complete_namespaces(old: &mut [Object], new: &mut [Object], namespace: &str) {
+    let kind = |object: &Object| (object.id.group.clone(), object.id.kind.clone());
+    let (open, placed): (Vec<_>, Vec<_>) = old.iter_mut().chain(new).partition(|object| object.id.namespace.is_empty());
+    let namespaced: HashSet<(String, String)> = placed.iter().map(|object| kind(object)).collect();
+    for object in open.into_iter().filter(|object| namespaced.contains(&kind(object))) {
+        object.put_into(namespace.to_owned());
     }
 }
 
