@@ -663,7 +663,8 @@ fn endpoints_are_what_clients_dial() {
 fn images_are_those_of_the_manifests() {
     let folder = Folder::with(&[(
         "a.yaml",
-        "platform: { version: 7.9.2 }\nimages: { registry: mirror.example.com }\nkafka: { sidecars: { x: { image: busybox } } }\n",
+        "platform: { version: 7.9.2 }\nimages: { registry: mirror.example.com }\nkafka: { sidecars: { x: { image: busybox } } }\n\
+         namespace: a\ngitops: { runner: { tool: flux, image: example.com/runner:1 } }\n",
     )]);
     let images = ok(folder.run(&["show", "images", "-f", "a.yaml"]));
     let rendered = ok(folder.run(&["render", "-f", "a.yaml"]));

@@ -88,11 +88,11 @@ fn addresses_of_ipv6_get_brackets() {
 }
 
 #[test]
-fn one_exposed_proxy_answers_with_the_host_that_was_asked() {
+fn a_single_proxy_answers_with_the_host_that_was_asked() {
     let has_host = |proxy: Value| {
         Objects::of(&json!({ "restProxy": proxy })).file("cp-rest-proxy-config", "pod.properties").contains("host.name")
     };
-    assert!(has_host(json!({})) && !has_host(json!({ "expose": { "nodePort": {} } })));
+    assert!(!has_host(json!({})) && !has_host(json!({ "expose": { "nodePort": {} } })));
     assert!(has_host(json!({ "replicas": 2, "expose": { "nodePort": {} } })));
 }
 

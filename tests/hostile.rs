@@ -206,6 +206,7 @@ const NOT_RENDERED: &[(&str, &str)] = &[
     ("extra.qzname", "for the user's own templates"),
     ("topics.qzname", "checked as Kafka does"),
     ("topics.qzname.config.qzname", "checked as Kafka does"),
+    ("groups.qzname.config.qzname", "checked as Kafka does"),
     ("acls.0.host", "checked by its own form"),
     ("producerByteRate", "checked by its own form"),
     ("consumerByteRate", "checked by its own form"),
@@ -333,6 +334,10 @@ fn around(field: &Field) -> Value {
     if path.starts_with("connectors.") {
         merge(&mut value, &json!({"connectors": {NAME: {"config": {"connector.class": "x"}}}}));
     }
+    if contains("connectors.qzname.offsets.") {
+        let set = json!([{"partition": {"a": 1}, "offset": {"a": 1}}]);
+        at(&mut value, &["connectors", NAME, "offsets"], json!({"id": "x", "set": set}));
+    }
     if path.starts_with("mirrors.") {
         merge(&mut value, &json!({"mirrors": {NAME: {"source": {"bootstrap": "old:9092"}}}}));
     }
@@ -409,6 +414,9 @@ fn around(field: &Field) -> Value {
     } else if contains(".custom.") {
         let mut custom =
             json!({"mechanism": "x", if path.ends_with("custom.secret") { "secret" } else { "loginModule" }: "x"});
+        if path.ends_with("tokenUrl") {
+            custom["mechanism"] = "OAUTHBEARER".into();
+        }
         if path.ends_with("jars.subPath") {
             custom["jars"] = json!({"persistentVolumeClaim": {"claimName": "x"}});
         }
@@ -549,6 +557,7 @@ fn kubernetes_own(path: &[String], text: &str) -> (String, Value) {
         ("sidecars" | "initContainers", _) => {
             json!({"image": text, "args": [text], "env": [{"name": "A", "value": text}]})
         }
+        ("partition" | "offset", _) => json!(text),
         ("from", _) => json!({"podSelector": {"matchLabels": {text: text, "qz": text}}}),
         ("tolerations", _) => json!({"key": text, "value": text}),
         ("envFrom", _) => json!({"prefix": text, "configMapRef": {"name": text}}),
@@ -598,6 +607,7 @@ fn sample(map: &str, path: &[String]) -> Value {
         "clusters" => json!({"serviceId": "other"}),
         "configFromSecrets" => json!({"secret": "x", "key": "x"}),
         "users" => json!({"quotas": {}}),
+        "clientQuotas" | "groups" => json!({}),
         "mirrors" => json!({"source": {"bootstrap": "old:9092"}}),
         "connectors" => json!({"config": {"connector.class": "x"}}),
         "schemas" => json!({"state": "absent"}),

@@ -136,7 +136,7 @@ fn settings_of_values_work_together() {
         ("config-provider", "", connector(format!("{SINK}, user: '${{file:/a:b}}'"))),
         (
             "converter-registry",
-            "",
+            "schemaRegistry: { enabled: false }\n",
             connector(format!("{SINK}, value.converter: io.confluent.connect.avro.AvroConverter")),
         ),
         ("connector-setting", "", connector(format!("{SINK}, consumer.max.poll.records: 5"))),

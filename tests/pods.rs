@@ -59,7 +59,8 @@ fn liveness_asks_nobody_else_and_waits_for_recovery() {
             // A headless ksqlDB server opens only the port of its exporter, and a failed exporter is no reason for a
             // restart.
             if main["env"].to_string().contains("CPGEN_QUERIES_PORT") {
-                assert!(liveness.is_null() && main["startupProbe"].is_null(), "{profile}: {name}");
+                assert!(liveness.is_null(), "{profile}: {name}");
+                assert_eq!(main["startupProbe"]["exec"]["command"][1], "/etc/cpgen/live/started.sh");
                 assert_eq!(main["readinessProbe"]["exec"]["command"][1], "/etc/cpgen/live/ready.sh");
                 continue;
             }

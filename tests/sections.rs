@@ -492,6 +492,10 @@ fn custom_login() -> Vec<Case> {
                 && proxy.volume("sasl-jars")["image"]["reference"] == "auth:1"
                 && proxy.mount("sasl-jars")["subPath"] == "lib"
         }),
+        of(json!({ "mechanism": "OAUTHBEARER", "secret": "u", "tokenUrl": "https://id/token" }), |o| {
+            Instance::of(o, "restProxy", None).property("client.sasl.oauthbearer.token.endpoint.url")
+                == Some("https://id/token")
+        }),
         of(json!({ "mechanism": "OWN", "secret": "u", "jars": claim }), |o| {
             let proxy = Instance::of(o, "restProxy", None);
             proxy.secret("client.sasl.jaas.config") == Some(("u".into(), "clients".into()))
@@ -557,8 +561,21 @@ fn every_key_has_a_case() {
     let mut missing = BTreeSet::new();
     // The excluded sections have tests of their own, or are refused (see below), or only the user's own templates read them.
     for section in schema["properties"].as_object().unwrap().keys().filter(|key| !components.contains(key.as_str())) {
-        if ["topics", "users", "connectors", "schemas", "mirrors", "teams", "$schema", "extra", "accept", "gitops"]
-            .contains(&section.as_str())
+        if [
+            "topics",
+            "users",
+            "clientQuotas",
+            "groups",
+            "connectors",
+            "schemas",
+            "mirrors",
+            "teams",
+            "$schema",
+            "extra",
+            "accept",
+            "gitops",
+        ]
+        .contains(&section.as_str())
         {
             continue;
         }

@@ -121,7 +121,8 @@ fn watchers_stay_small_and_start_without_a_secret() {
     let teams = json!({ "shop": team("shop"), "watcher": team("watcher") });
     let objects = Objects::of(&json!({ "external": { "kafka": { "bootstrap": "k:9092" } }, "teams": teams }));
     let optional = objects.of_kind("Deployment").map(|one| one.to_string().matches("\"optional\":true").count());
-    assert_eq!(optional.collect::<Vec<_>>(), [500, 500]);
+    // The shared scripts are optional too.
+    assert_eq!(optional.collect::<Vec<_>>(), [501, 501]);
 }
 
 #[test]

@@ -23,7 +23,7 @@ controlCenter: { enabled: true }
 monitoring: { enabled: true, lag: { enabled: true } }
 kafka: { rebalance: { enabled: true }, config: { confluent.balancer.enable: false } }
 ",
-    "{ kubernetes: { mesh: istio }, connect: { plugins: { a: { image: 'a:1' } } }, ksql: { extensions: { a: { image: 'a:1' } } } }",
+    "{ kubernetes: { mesh: istio }, kafka: { plugins: { a: { image: 'a:1' } } }, connect: { plugins: { a: { image: 'a:1' } } }, ksql: { extensions: { a: { image: 'a:1' } } } }",
     "{ namespace: n, kafka: { rebalance: { enabled: true, schedule: '0 3 * * 0' }, scaleGuard: { enabled: true } } }",
     "{ platform: { version: 7.9.2, metadata: migration-check }, kraft: { clusterId: eojffXEiJXlsuG6QB6v77w } }",
     "

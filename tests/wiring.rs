@@ -439,7 +439,8 @@ fn a_change_restarts_what_it_concerns() {
             .into();
         for (what, change, expected) in [
             ("more brokers", at("kafka.replicas", json!(5)), vec![]),
-            ("exporter rules", exporters, vec![]),
+            // Its startup probe reads series of the built-in rules.
+            ("exporter rules", exporters, vec!["orders-ksql"]),
             ("an annotation of objects", at("kafka.annotations.own", json!("a")), vec![]),
             ("a property of Kafka", at("kafka.config", json!({ "log.retention.ms": 1 })), vec!["orders-kafka"]),
             ("a property of Connect", at("connect.config", json!({ "a.b": 1 })), vec!["orders-connect"]),

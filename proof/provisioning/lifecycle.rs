@@ -27,7 +27,7 @@ pub fn the_second_day_does_no_harm() {
     without_a_record_only_absent_deletes(&platform);
 }
 
-fn secured(more: Value) -> Value {
+pub fn secured(more: Value) -> Value {
     let plain = json!({ "authentication": { "plain": { "secret": "users" } } });
     let apps = json!({ "port": 9094, "authentication": { "scramSha512": {} } });
     let listeners = json!({ "replication": plain, "internal": plain, "apps": apps });

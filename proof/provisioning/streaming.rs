@@ -1,18 +1,23 @@
-//! Offsets and restarts in a real Connect, quotas and groups in a real Kafka, and the order of schemas and statements.
+//! Offsets and restarts in a real Connect, quotas and groups in a real Kafka, and the order of a first install.
 
 use std::fs;
+use std::io::{BufRead, BufReader};
+use std::process::Stdio;
 
 use serde_json::{Value, json};
 
+use super::lifecycle::{secured, secured_registry};
 use super::platform::{Platform, until};
 use super::pod::Manifests;
 use crate::real::build::Line;
+use crate::support::binary::project;
 use crate::support::platform::merged;
 
 pub fn connectors_and_clients_are_looked_after() {
     let mut platform = Platform::start(Line::V8, 1);
     platform.start_servers();
     quotas_and_groups_follow_the_values(&platform);
+    a_server_waits_for_its_user_and_its_acls(&platform);
     offsets_move_once(&platform);
     the_watcher_restarts_what_is_not_paused(&platform);
     a_statement_waits_for_the_schema_of_a_team(&platform);
@@ -42,6 +47,31 @@ fn quotas_and_groups_follow_the_values(platform: &Platform) {
     let emptied = cluster.apply(&json!({ "clientQuotas": { "batch": {} }, "groups": { "workers": {} } }));
     emptied.job("").ends(0, &["consumer_byte_rate 1048576 to none", "share.auto.offset.reset earliest to default"]);
     emptied.cron_job("").ends(0, &[]);
+}
+
+/// A tool of Kafka stands for the server.
+fn a_server_waits_for_its_user_and_its_acls(platform: &Platform) {
+    platform.folder.write("etc/logins/users/clients", "a.Module required username=platform;");
+    platform.folder.write("etc/logins/late/password", "secret");
+    platform.produce("late", "secret", "lines");
+    platform.folder.write("startup", format!("file={}\nprefix=\nacls=true\n", platform.path("user.properties")));
+    let agent = format!("-javaagent:{}={}", project("templates/startup/cpgen.jar").display(), platform.path("startup"));
+    let mut tool = platform.own("startup", "kafka.tools.StorageTool");
+    let mut server =
+        tool.arg("random-uuid").env("JAVA_TOOL_OPTIONS", agent).stdout(Stdio::piped()).spawn().expect("java runs");
+    let mut lines = BufReader::new(server.stdout.take().expect("a pipe")).lines().map_while(Result::ok);
+    let login = json!({ "scramSha512": { "secret": "late", "key": "password" } });
+    for (reason, acls) in [
+        ("Kafka refuses the login of this server", json!([])),
+        ("the user of this server has no ACLs", json!([{ "cluster": true, "operations": ["DescribeConfigs"] }])),
+    ] {
+        assert_eq!(lines.next(), Some(format!("waiting for provisioning: {reason}")));
+        Manifests::of(platform, &secured(json!({ "users": { "late": { "authentication": login, "acls": acls } } })))
+            .job("")
+            .ends(0, &[]);
+    }
+    let rest: Vec<String> = lines.collect();
+    assert!(server.wait().expect("it ends").success() && rest.len() == 1, "{rest:?}");
 }
 
 fn sink(platform: &Platform, file: &str) -> Value {
@@ -116,7 +146,7 @@ fn a_statement_waits_for_the_schema_of_a_team(platform: &Platform) {
     let cluster = Manifests::of(
         platform,
         &json!({
-            "schemaRegistry": super::lifecycle::secured_registry(),
+            "schemaRegistry": secured_registry(),
             "teams": { "shop": { "owns": ["shop."], "schemas": { "shop.carts-value": { "file": "cart.avsc" } } } },
             "ksql": { "queries": { "inline": "CREATE STREAM carts WITH (KAFKA_TOPIC='shop.carts', VALUE_FORMAT='AVRO');" } },
         }),

@@ -78,8 +78,8 @@ pub fn unrenderable(findings: Findings) -> String {
     let errors = findings.into_iter().filter(|finding| finding.severity == Severity::Error);
     let reason = errors.map(|finding| finding.sentence).next().unwrap_or_default();
     format!(
-        "the values in the applied manifests conflict with the new topics, users, connectors or schemas ({reason}); apply \
-         the rest of the change first, and these sections afterwards"
+        "the values in the applied manifests conflict with the new topics, users, connectors or schemas ({reason}); if the \
+         rest of the change needs stages, apply it first, and these sections afterwards"
     )
 }
 

@@ -17,16 +17,14 @@ pub fn risks([old, new]: [Entries; 2]) -> Vec<Risk> {
             Some(before) if before["id"] == id => {
                 "the id is unchanged, so nothing happens if it has run: write a new id for new offsets"
             }
-            _ => {
-                "a revert does not restore the old offsets, so keep the Job's log, which has them; an id that has run before does nothing"
-            }
+            _ => "a revert does not restore the old offsets, so keep the Job's log, which has them",
         };
         risks.push(Risk {
             stake: Stake::Data,
             object: Clone::clone(*object),
             rule: "changed-offsets",
             sentence: format!(
-                "the request `{}` {verb} the offsets of the connector `{}`, which then repeats or skips records",
+                "unless it has run before, the request `{}` {verb} the offsets of the connector `{}`, which then repeats or skips records",
                 excerpt(id),
                 excerpt(name)
             ),

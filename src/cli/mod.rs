@@ -335,7 +335,7 @@ pub enum Show {
         #[command(flatten)]
         input: Input,
     },
-    /// Print what must exist before you apply the manifests: namespaces, Secrets, StorageClasses and DNS names.
+    /// Print what must exist before you apply the manifests: namespaces, Secrets, StorageClasses, DNS names and downloads.
     #[command(after_help = examples::of("show requirements"))]
     Requirements {
         /// The files and flags that set values.

@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use kube_verdict::pod::containers;
+use kube_verdict::pod::{containers, items};
 use kube_verdict::source::{Findings, visible};
 use kube_verdict::yaml;
 use serde_json::Value;
@@ -145,12 +145,15 @@ pub(super) fn table<const N: usize>(head: [&str; N], rows: Vec<[String; N]>) -> 
 }
 
 fn images(input: &Input, output: &mut Output) -> Result<String, Failure> {
-    let (_, checked) = objects(input, output)?;
+    let (platform, checked) = objects(input, output)?;
+    let of_runner = platform.runner.iter().flat_map(|runner| items(&runner.pod["spec"], "containers"));
     let all: BTreeSet<&str> = checked
         .objects()
         .iter()
         .flat_map(|object| containers(&object.value))
-        .filter_map(|container| container.value["image"].as_str())
+        .map(|container| container.value)
+        .chain(of_runner)
+        .filter_map(|container| container["image"].as_str())
         .collect();
     Ok(all.into_iter().map(|image| format!("{}\n", visible(image))).collect())
 }

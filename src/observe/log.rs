@@ -96,6 +96,11 @@ pub fn awaited(log: &str) -> Option<String> {
     rest.iter().all(|entry| entry.level.is_empty()).then(|| lines.join(" "))
 }
 
+/// Returns the latest line in which provisioning says that an entry waits or has failed.
+pub fn latest_obstacle(log: &str) -> Option<&str> {
+    log.lines().rfind(|line| line.contains(" waits: ") || line.contains("FAILED"))
+}
+
 /// Returns the latest complaint of a process that runs, or else its last line.
 pub fn latest_complaint(log: &str) -> Option<String> {
     let entries = entries(log);

@@ -563,8 +563,9 @@ fn plugins() -> Vec<Case> {
     };
     let words = &["https://a/a.zip", "https://m/g/b/1/b-1.jar", "sha256:abab", "CPGEN_LOGIN_1", "/images/c/c"];
     vec![
-        case("plugins", json!({ "plugins": all }), installs(words)).on(&["connect"]).main_only(),
+        case("plugins", json!({ "plugins": all }), installs(words)).on(&["connect", "kafka", "kraft"]).main_only(),
         case("plugins.addTo", added("plugins"), installs(&["\"a/d\""])).on(&["connect"]).main_only(),
+        refused("plugins.addTo", added("plugins"), "plugin-source").on(&["kafka", "kraft"]),
         case("extensions", json!({ "extensions": all }), installs(words)).on(&["ksql"]).main_only(),
         refused("extensions.addTo", added("extensions"), "plugin-source").on(&["ksql"]),
     ]

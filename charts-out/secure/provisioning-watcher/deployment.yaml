@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "0ee7d431955d1424919271d678bbbb6d"
+        cpgen.dev/config-checksum: "925c8a7935d8d72ea54562046e03e7e4"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

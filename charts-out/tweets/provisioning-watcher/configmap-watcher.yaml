@@ -59,4 +59,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "3ea95e5421936b0a6e58c539884ae6c2"
+  checksum: f11ad6929c694a6ff1403a522cd89dee

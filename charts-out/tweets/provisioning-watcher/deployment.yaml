@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "3ea95e5421936b0a6e58c539884ae6c2"
+        cpgen.dev/config-checksum: f11ad6929c694a6ff1403a522cd89dee
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-1801bcac58
+  name: tweets-provisioning-b1c7f89dfa
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: f18e7de66ce95623ec4147f29b6a75d4
+        cpgen.dev/config-checksum: "28d327494c1fc43f1d6ea7b501077cfb"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -97,7 +97,11 @@ fn sections(review: &Review) -> Vec<Section> {
     }
     if let Some((platform, yaml)) = &review.to_accept {
         let title = format!("To accept the risks after a review, add this to the values of {platform}");
-        sections.push(Section { title, yaml: yaml.clone(), ..Section::default() });
+        let advice = match review.is_unstaged {
+            true => "An acceptance carries out no stage: a sync would still apply everything at once.".to_owned(),
+            false => String::new(),
+        };
+        sections.push(Section { title, advice, yaml: yaml.clone(), ..Section::default() });
     }
     sections
 }

@@ -16,6 +16,7 @@ pub(super) const SCRIPTS_AND_JARS: &[&str] = &[
     "configmap-mirror.yaml",
     "configmap-program.yaml",
     "configmap-shared.yaml",
+    "configmap-startup.yaml",
     "!operations-*/configmap-live.yaml",
 ];
 

@@ -57,7 +57,10 @@ pub fn add(kubectl: &dyn Kubectl, observation: &mut Observation) {
 pub(crate) fn reason(kubectl: &dyn Kubectl, object: &Value, pods: &[Value], events: &[Value]) -> String {
     let Some(pod) = cause::suspects(object, pods).into_iter().next() else {
         let is_stuck = workloads::lacks_pods(object, pods) || rollout::has(object, "Failed");
-        return cause::of_controller(object, events).filter(|_| is_stuck).unwrap_or_default();
+        return cause::of_controller(object, events)
+            .filter(|_| is_stuck)
+            .or_else(|| obstacle(kubectl, object, pods))
+            .unwrap_or_default();
     };
     let namespace = text(object, "/metadata/namespace");
     let source = Vec::from_iter(cause::log_source(pod).map(|source| (pod, source)));
@@ -69,6 +72,14 @@ pub(crate) fn reason(kubectl: &dyn Kubectl, object: &Value, pods: &[Value], even
         holds: hold.map(|hold| (pod::name(pod).to_owned(), hold)).into_iter().collect(),
     };
     format!("{}: {}", pod::name(pod), cause::of_pod(pod, &evidence).text)
+}
+
+/// Returns what holds up a Job whose pod runs.
+fn obstacle(kubectl: &dyn Kubectl, job: &Value, pods: &[Value]) -> Option<String> {
+    let pod = pod::name(rollout::pods_of(job, pods).pop().filter(|_| job["kind"] == "Job")?);
+    let namespace = text(job, "/metadata/namespace");
+    let log = log_of(kubectl, Logs { namespace, pod, tail: Some(TAIL_LINES), ..Logs::default() });
+    Some(format!("{pod}: its log says: {}", crate::observe::log::latest_obstacle(log.known()?)?))
 }
 
 /// Returns the query for the events that [`reason`] needs.

@@ -169,7 +169,9 @@ fn refused_as_unknown(server: Server, version: Version, name: &str) -> Option<Mi
     let sentence = format!("{owners} of Kafka {version} have no property `{}`", excerpt(name));
     // The property of brokers that gives its default.
     let own = name.trim_start_matches(of_brokers).replace(".hours", ".ms").replace(".minutes", ".ms");
+    let of_consumers = format!("consumer.{own}");
     let fix = match table::find(server, version, &own) {
+        None if table::find(server, version, &of_consumers).is_some() => format!("write `{of_consumers}`"),
         Some(_) if name.ends_with(&own) => format!("write `{own}`"),
         Some(_) => format!("write `{own}`, in milliseconds"),
         None => "remove it".to_owned(),

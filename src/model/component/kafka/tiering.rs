@@ -17,7 +17,7 @@ const CLIENT: &str = "rlmm.config.remote.log.metadata.common.client.";
 pub enum MetadataClient {
     /// The pool keeps no such metadata in a topic.
     Absent,
-    /// Its listener asks for nothing.
+    /// Neither its listener nor that between brokers asks for anything.
     Open,
     /// As brokers connect to each other. No other login exists before the provisioning Job has run.
     AsBroker(Box<Security>),
@@ -40,7 +40,11 @@ impl MetadataClient {
         if !is_on || !has_topic || !pool.roles.is_broker {
             return MetadataClient::Absent;
         }
-        if named_listener(context, pool).is_some_and(|listener| listener.protocol() == "PLAINTEXT") {
+        // In a plan to TLS, it leaves its open listener when the brokers leave theirs.
+        let security = of_brokers(&context.values.kafka);
+        if security == Security::default()
+            && named_listener(context, pool).is_some_and(|listener| listener.protocol() == "PLAINTEXT")
+        {
             return MetadataClient::Open;
         }
         let prefix = property(pool, "remote.log.metadata.manager.impl.prefix")
@@ -51,7 +55,7 @@ impl MetadataClient {
         if prefix != CLIENT || names.filter_map(|name| name.strip_prefix(CLIENT)).any(is_of_connection) {
             return MetadataClient::Manual(prefix);
         }
-        MetadataClient::AsBroker(Box::new(of_brokers(&context.values.kafka)))
+        MetadataClient::AsBroker(Box::new(security))
     }
 
     /// Completes properties that have those of the user already.
@@ -91,7 +95,10 @@ impl MetadataClient {
         };
         match (self, named_listener(context, pool)) {
             (MetadataClient::AsBroker(_), _) if !name.eq_ignore_ascii_case(&between) => warn(
-                format!("brokers cannot connect to a listener `{}`, so tiered storage uses `{between}`", excerpt(name)),
+                format!(
+                    "tiered storage uses `{between}` instead of `{}`, because it connects as brokers do",
+                    excerpt(name)
+                ),
                 "remove this property".to_owned(),
             ),
             (MetadataClient::Manual(_), None) => {

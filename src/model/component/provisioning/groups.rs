@@ -1,14 +1,16 @@
 //! The properties that brokers keep for a group.
 
+use std::cmp::Ordering;
+
 use indexmap::IndexMap;
-use kafka_verdict::property::Server;
+use kafka_verdict::property::{Server, find};
 use kube_verdict::source::Findings;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use crate::model::component::derived::program_workload;
-use crate::model::resolved::{Context, check_config};
+use crate::model::resolved::{Context, check_config, of_kafka};
 
 /// A consumer, share or Streams group. It need not have members yet.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
@@ -37,6 +39,26 @@ pub fn check(context: &Context, findings: &mut Findings) {
             context.error(findings, "group-version", &path, sentence, format!("raise `{key}` to 8.0 or later first"));
         } else {
             check_config(context, Server::Group, &of_brokers, &path, &group.config, findings);
+            group.config.iter().for_each(|(name, value)| check_limits(context, id, name, value, findings));
+        }
+    }
+}
+
+/// Brokers limit `consumer.X` of a group with `group.consumer.min.X` and `group.consumer.max.X`, and likewise the other types.
+fn check_limits(context: &Context, id: &str, name: &str, value: &str, findings: &mut Findings) {
+    let kafka = &context.values.kafka;
+    let (Some((protocol, rest)), Ok(number), true) = (name.split_once('.'), value.parse::<i64>(), kafka.enabled) else {
+        return;
+    };
+    let version = of_kafka(&context.version(&kafka.version));
+    for (bound, word, beyond) in [("min", "at least", Ordering::Less), ("max", "at most", Ordering::Greater)] {
+        let property = format!("group.{protocol}.{bound}.{}", rest.trim_start_matches("num."));
+        let default = || find(Server::Broker, version, &property)?.default;
+        let limit = kafka.config.get(&property).map(String::as_str).or_else(default);
+        if let Some(limit) = limit.and_then(|limit| limit.parse().ok()).filter(|limit| number.cmp(limit) == beyond) {
+            let sentence = format!("Kafka refuses this value, because `{property}` is {limit}");
+            let fix = format!("write {word} {limit}, or set that property in kafka.config and kraft.config");
+            context.warning(findings, "group-limit", &["groups", id, "config", name], sentence, fix);
         }
     }
 }

@@ -5,9 +5,9 @@ use std::collections::{HashMap, HashSet};
 use super::{CREATION, HISTORY};
 use crate::change::words::quoted;
 use crate::judge::{Fault, found, is_unknown, when};
-use crate::platform::Platform;
 use crate::platform::connector::Connector;
 use crate::platform::process::Process;
+use crate::platform::{Platform, Topic};
 
 /// The sources of each topic or prefix of topics, and the sinks of each group.
 #[derive(Default)]
@@ -42,9 +42,9 @@ impl<'p, 'o> Flows<'p, 'o> {
         let process = &sink.process;
         process.list("topics").take(10).find_map(|topic| {
             let writes = |(start, source): &&(&str, &Connector)| {
-                let is_prefix = source.process.get("topic.prefix").is_some();
-                source.process.namespace() == process.namespace()
-                    && (topic == *start || is_prefix && topic.starts_with(start))
+                topic.starts_with(start)
+                    && source.process.namespace() == process.namespace()
+                    && writes_to(&source.process, topic)
             };
             let source = self.sources.iter().find(writes).map(|(_, source)| *source);
             let is_wrapped = source.is_some_and(|one| one.is_of_debezium() && one.process.get("transforms").is_none());
@@ -91,8 +91,19 @@ fn worker<'p, 'o>(connector: &Connector, platform: &'p Platform<'o>) -> Option<&
 }
 
 /// Returns the topic of a source, or the beginning of its topics.
-pub fn target<'p>(source: &'p Process) -> Option<&'p str> {
+fn target<'p>(source: &'p Process) -> Option<&'p str> {
     ["topic", "kafka.topic", "topic.prefix"].into_iter().find_map(|name| source.get(name))
+}
+
+fn writes_to(source: &Process, topic: &str) -> bool {
+    let is_prefix = source.get("topic.prefix").is_some();
+    target(source).is_some_and(|start| topic == start || is_prefix && topic.starts_with(start))
+}
+
+/// Returns the first declared topics that a source writes to.
+pub fn written<'p>(source: &'p Process, platform: &'p Platform) -> impl Iterator<Item = &'p Topic> {
+    let similar = target(source).into_iter().flat_map(|start| platform.topics_from(source.namespace(), start));
+    similar.take(100).filter(|topic| writes_to(source, &topic.name))
 }
 
 /// Returns the format of the values that a connector reads or writes.
@@ -127,9 +138,9 @@ fn declared(topic: &str, namespace: &str, platform: &Platform) -> Option<&'stati
 pub fn keyless<'o>(connector: &Connector<'o>, platform: &Platform<'o>) -> Option<Fault<'o>> {
     let process = &connector.process;
     let has_no_keys = ["JdbcSourceConnector", "FileStreamSource"].iter().any(|class| connector.class().contains(class));
-    let start = target(&connector.process).filter(|_| has_no_keys && process.get("transforms").is_none())?;
+    target(process).filter(|_| has_no_keys && process.get("transforms").is_none())?;
     let is_compacted = |policy: &str| policy.contains("compact");
-    let mut topics = platform.topics_from(process.namespace(), start).take(100);
+    let mut topics = written(process, platform);
     let is_wrong = process.get(&format!("{CREATION}cleanup.policy")).is_some_and(is_compacted)
         || topics.any(|topic| topic.config.get("cleanup.policy").is_some_and(|policy| is_compacted(policy)));
     is_wrong.then(|| {

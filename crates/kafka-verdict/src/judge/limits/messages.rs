@@ -37,7 +37,7 @@ pub fn size<'o>(process: &Process<'o>, broker: &Process, platform: &Platform<'o>
     let (wanted, usual) = (process.number(name)?, broker.number_or_default("message.max.bytes")?);
     let (most, refusing, fix) = if platform.has_topic_sizes() {
         // Single topics may take more, and only a source says which ones it writes to.
-        let topics = platform.topics_from(process.namespace(), flows::target(process)?).take(100);
+        let topics = flows::written(process, platform);
         let sizes = topics.map(|topic| topic.config.get(OF_TOPIC).and_then(|size| size.parse().ok()).unwrap_or(usual));
         (sizes.max()?, "their topics", format!("set `{OF_TOPIC}` of these topics to {wanted}"))
     } else if process.properties.keys().any(|name| name.ends_with(OF_TOPIC)) {

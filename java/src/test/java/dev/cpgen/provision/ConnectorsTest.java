@@ -49,6 +49,8 @@ final class ConnectorsTest {
             Object status =
                     Map.of("connector", Map.of("state", connectorState), "tasks", List.of(Map.of("state", taskState)));
             Object all = Map.of("a", Map.of("info", Map.of("config", Map.of("name", "a")), "status", status));
+            // Each Job has its own client. Beyond 200 idle connections, this server would close them without a word.
+            exchange.getResponseHeaders().set("Connection", "close");
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(Json.text(all).getBytes(UTF_8));
             exchange.close();
@@ -101,6 +103,19 @@ final class ConnectorsTest {
         assertEquals(List.of("stop", "offsets", "pause", "stop", "offsets", "pause"), changes);
     }
 
+    @Test
+    void anUnassignedConnectorRestartsOnlyWhileItsTasksRun() throws Exception {
+        connectorState = "UNASSIGNED";
+        for (String ofTask : List.of("UNASSIGNED", "RUNNING")) {
+            taskState = ofTask;
+            Snapshot values = values(null);
+            values.state.connectors.get("a").autoRestart = true;
+            Pod job = new Pod(kafka, kafka.log(), values, Mode.APPLY);
+            for (int round = 0; round < 5; round++) job.round();
+            assertEquals(ofTask.equals("RUNNING") ? List.of("restart") : List.of(), changes);
+        }
+    }
+
     /** After each possible kill comes a retry, a revert, or somebody who resumes the connector. */
     @Test
     void offsetsNeverChangeAgainAfterTheConnectorHasGoneOn() throws Exception {
@@ -113,7 +128,7 @@ final class ConnectorsTest {
                     changes.add("pause");
                 }
                 apply("first");
-                String history = String.join(" ", changes);
+                String history = next + " after " + writes + " writes: " + String.join(" ", changes);
                 assertFalse(history.matches(".*offsets.*pause.*offsets.*"), history);
                 assertTrue(history.contains("offsets") && history.endsWith("pause"), history);
             }

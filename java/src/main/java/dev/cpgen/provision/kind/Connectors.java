@@ -37,6 +37,8 @@ final class Connectors implements Kind {
     private static final long START = 10_000_000_000L;
 
     private static final int RESTARTS = 3;
+    /** A usual rebalance is over within this many rounds. */
+    private static final int STALE_ROUNDS = 4;
 
     private final Map<String, Connector> wanted;
     private final Map<String, Endpoint> endpoints;
@@ -54,6 +56,7 @@ final class Connectors implements Kind {
 
     private final Map<String, Long> changes = new HashMap<>();
     private final Map<String, Integer> restarts = new HashMap<>();
+    private final Map<String, Integer> unassignedRounds = new HashMap<>();
 
     Connectors(State state, Properties client, Writer writer, Report report, Ledger ledger) {
         this.client = client;
@@ -239,11 +242,30 @@ final class Connectors implements Kind {
         report.revisit(name);
     }
 
+    /** After a worker has left, its UNASSIGNED can stay although its successor runs the connector. A restart corrects that. */
+    private void renewStaleStatus(Connect server, String name, JsonNode status) throws Exception {
+        boolean hasWorker = status.path("tasks").findValuesAsText("state").contains("RUNNING");
+        if (!hasWorker || !wanted.get(name).autoRestart) return;
+        if (unassignedRounds.merge(name, 1, Integer::sum) % STALE_ROUNDS != 0) return;
+        // If it really has no worker, Connect refuses, and the wait goes on.
+        restart(
+                name,
+                "it stays unassigned while its tasks run",
+                () -> server.send("POST", "/" + Server.path(name) + "/restart", null));
+    }
+
+    private void restart(String name, String reason, Writer.Action request) throws Exception {
+        Change<Writer.Action> restart = new Change<>(
+                Outcome.CHANGED, "restarted, because " + reason, "be restarted, because " + reason, request);
+        report.enforce(Set.of(name), () -> apply(name, restart));
+    }
+
     /** Brings a connector to its state: running, paused or stopped. */
     private void steer(Connect server, String name, JsonNode status, String state, boolean isRecent) throws Exception {
         String path = "/" + Server.path(name);
         String now = Connect.state(status);
         if (now.equals("unassigned") || now.equals("restarting")) {
+            if (now.equals("unassigned")) renewStaleStatus(server, name, status);
             report.await(name, "no worker runs it yet. Look at the logs of Connect if this lasts.");
             return;
         }
@@ -271,12 +293,7 @@ final class Connectors implements Kind {
         } else if (times > RESTARTS) {
             report.fail(name, failure + ". " + RESTARTS + " restarts did not help: look at the logs of Connect.");
         } else {
-            Change<Writer.Action> restart = new Change<>(
-                    Outcome.CHANGED,
-                    "restarted, because " + failure,
-                    "be restarted, because " + failure,
-                    () -> server.restartFailed(name));
-            report.enforce(Set.of(name), () -> apply(name, restart));
+            restart(name, failure, () -> server.restartFailed(name));
         }
     }
 }

@@ -51,6 +51,8 @@ final class OffsetRequests {
         Applied recorded = requests.get(name);
         boolean isUnfinished = request != null && request.id.equals(recorded.id);
         if (isUnfinished && !STARTED.contains(Connect.state(connector.path("status")))) return true;
+        if (recorded.id != null && !isUnfinished)
+            report.note(name, "the offset request `" + recorded.id + "` ends unconfirmed. Check its offsets.");
         if (recorded.id != null) finish(name);
         if (request == null) return false;
         if (isUnfinished) {
