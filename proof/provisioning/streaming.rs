@@ -63,7 +63,10 @@ fn a_server_waits_for_its_user_and_its_acls(platform: &Platform) {
     let login = json!({ "scramSha512": { "secret": "late", "key": "password" } });
     for (reason, acls) in [
         ("Kafka refuses the login of this server", json!([])),
-        ("the user of this server has no ACLs", json!([{ "cluster": true, "operations": ["DescribeConfigs"] }])),
+        (
+            "the user of this server has no ACLs",
+            json!([{ "cluster": true, "operations": ["Describe", "DescribeConfigs"] }]),
+        ),
     ] {
         assert_eq!(lines.next(), Some(format!("waiting for provisioning: {reason}")));
         Manifests::of(platform, &secured(json!({ "users": { "late": { "authentication": login, "acls": acls } } })))

@@ -297,3 +297,19 @@ fn a_folder_without_the_values_of_its_stages_still_runs() {
     assert!(world.get("configmap/orders-rendered-values").is_none());
     lab.ends(&mut world, "-f three.yaml", 0, &["01-drain: "]);
 }
+
+#[test]
+fn a_wait_says_what_holds_up_provisioning() {
+    let labels = json!({ "cpgen.dev/platform": "orders", "app.kubernetes.io/name": "provisioning" });
+    // Jobs in memory have no pods, and this one never ends.
+    let spec = json!({ "parallelism": 0, "activeDeadlineSeconds": null, "manualSelector": true, "selector": { "matchLabels": labels } });
+    let patch = json!({ "target": { "kind": "Job" }, "merge": { "spec": spec } });
+    let lab = Lab::new(&[("bare", json!({})), ("topic", json!({ "topics": { "a": {} }, "patches": [patch] }))]);
+    let mut world = lab.installed("bare");
+    let status = json!({ "phase": "Running", "conditions": [{ "type": "Ready", "status": "True" }] });
+    world.store(
+        json!({ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "job", "labels": labels }, "status": status }),
+    );
+    world.log = "connector b waits: no worker runs it yet\ntopic a: created\n";
+    lab.interrupt(&mut world, "-f topic.yaml", "job: its log says: connector b waits");
+}

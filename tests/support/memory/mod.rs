@@ -36,6 +36,8 @@ pub struct World {
     pub refused: Option<&'static str>,
     /// Jobs with this label `cpgen.dev/stage` fail.
     pub failing: Option<&'static str>,
+    /// The log of every pod.
+    pub log: &'static str,
     /// With it, the nodes answer what `cpgen status` asks.
     pub kafka: Option<Kafka>,
     /// The writes at which runs have ended with [`End::AtNewWrite`].

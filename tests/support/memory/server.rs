@@ -297,7 +297,7 @@ impl Kubectl for Memory {
     }
 
     fn logs(&self, _: &Logs) -> Result<String> {
-        self.call(|_| Ok(String::new()))
+        self.call(|state| Ok(state.world.log.to_owned()))
     }
 
     fn exec(&self, request: &Exec) -> Result<String> {
