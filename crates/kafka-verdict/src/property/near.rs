@@ -40,7 +40,7 @@ pub fn nearest(server: Server, version: Version, name: &str, is_plugin: bool) ->
 
 /// Returns all names of a table. Only a name that no table has needs them.
 fn names(server: Server) -> &'static [Known] {
-    static TABLES: [OnceLock<Vec<Known>>; Server::ALL.len()] = [const { OnceLock::new() }; Server::ALL.len()];
+    static TABLES: [OnceLock<Vec<Known>>; Server::COUNT] = [const { OnceLock::new() }; Server::COUNT];
     let known = |name: Name| Known { spelling: Spelling::of(name.text), name };
     TABLES[server as usize].get_or_init(|| table::names(server).map(known).collect())
 }

@@ -32,8 +32,8 @@ pub enum Server {
 }
 
 impl Server {
-    /// All servers.
-    pub const ALL: [Server; 13] = [
+    /// All that have properties in every version, which [`Server::Group`] has not.
+    pub const ALL: [Server; 12] = [
         Server::Broker,
         Server::ZookeeperBroker,
         Server::Topic,
@@ -46,8 +46,10 @@ impl Server {
         Server::Consumer,
         Server::Admin,
         Server::Streams,
-        Server::Group,
     ];
+
+    /// The number of variants.
+    pub(crate) const COUNT: usize = Server::Group as usize + 1;
 
     /// Returns the name with its version, for messages: `Kafka 4.3`, `Schema Registry 8.3`.
     pub fn title(self, version: Version) -> String {
