@@ -74,6 +74,8 @@ final class Failback {
             System.out.println("To empty: " + (topics.isEmpty() ? "nothing" : String.join(", ", topics.keySet())));
             return reasons;
         };
+        // Quiet takes two looks. The first one opens the connections, and must not use up the patience.
+        Check.await(() -> quiet.clients(topics()), Duration.ZERO);
         Steps.refuse(Check.await(check, patience), NOT_NOW);
         return topics;
     }
