@@ -6,54 +6,89 @@ use serde::de::{DeserializeSeed, MapAccess, SeqAccess};
 use super::item::{Item, Role};
 use super::stop::Stop;
 use crate::values::path::Path;
-use crate::values::{Entry, Map, Node, Tree};
+use crate::values::{Entry, Node, Tree};
 
-/// The entries of a map: the fields of a struct, or entries with keys of any type.
+/// A struct with this field can be written as its value alone: `TZ: UTC` for `TZ: { value: UTC }`.
+const VALUE: &str = "value";
+
+/// The fields of a struct. One type serves every way to write a struct, because each type compiles every struct's visitor again.
 pub(super) struct Fields<'a> {
-    parent: &'a Item<'a>,
-    left: std::vec::IntoIter<(&'a String, &'a Entry)>,
-    value: Option<(&'a String, &'a Entry)>,
-    /// The role of the children.
-    role: Role,
+    left: std::vec::IntoIter<(&'a str, Item<'a>)>,
+    value: Option<Item<'a>>,
 }
 
 impl<'a> Fields<'a> {
-    /// Returns the entries for a struct. Reports keys that are not in `fields`.
-    pub(super) fn new(parent: &'a Item<'a>, map: &'a Map, fields: &'static [&'static str]) -> Fields<'a> {
-        let known = |key: &str, entry: &Entry| {
-            let known = fields.contains(&key);
-            if !known {
-                parent.unknown_key(key, &entry.key, fields);
+    /// Returns the fields that `item` sets. Reports keys that are not in `fields`, and a node that cannot be a struct.
+    pub(super) fn new(item: &'a Item<'a>, fields: &'static [&'static str]) -> Fields<'a> {
+        let field = |(key, entry): (&'a String, &'a Entry)| {
+            if !fields.contains(&key.as_str()) {
+                item.unknown_key(key, &entry.key, fields);
+                return None;
             }
-            known
+            let entry = match entry.value.node {
+                _ if item.reader.is_usable(&entry.value) => entry,
+                Node::Null => item.default(key)?,
+                _ => return None,
+            };
+            Some((key.as_str(), item.child(key, entry, Role::Field)))
         };
-        Fields::of(parent, map.iter().filter(|(key, entry)| known(key, entry)), Role::Field)
+        let left: Vec<_> = match &item.tree.node {
+            Node::Map(map) => map.iter().filter_map(field).collect(),
+            Node::Scalar { .. } if fields.contains(&VALUE) => vec![(VALUE, *item)],
+            _ => {
+                item.hole("a map of settings", &item.settings_fix(fields));
+                Vec::new()
+            }
+        };
+        Fields { left: left.into_iter(), value: None }
     }
 
-    fn of(parent: &'a Item<'a>, entries: impl Iterator<Item = (&'a String, &'a Entry)>, role: Role) -> Fields<'a> {
-        let unusable = parent.reader.unusable.borrow();
-        let usable = |(key, entry): (&'a String, &'a Entry)| {
-            if !unusable.contains(&std::ptr::from_ref(&entry.value)) {
-                return Some((key, entry));
-            }
-            let is_unset = role == Role::Field && entry.value.node == Node::Null;
-            is_unset.then(|| parent.default(key)).flatten().map(|default| (key, default))
-        };
-        let left: Vec<_> = entries.filter_map(usable).collect();
-        Fields { parent, left: left.into_iter(), value: None, role }
+    /// Returns no fields.
+    pub(super) fn none() -> Fields<'a> {
+        Fields { left: Vec::new().into_iter(), value: None }
     }
 }
 
-/// Returns the entries of a map with any keys. A null removes its entry, unless nulls are literal. Reports long keys.
-pub(super) fn entries<'a>(parent: &'a Item<'a>, map: &'a Map) -> Fields<'a> {
-    let set = map.iter().filter(|(key, entry)| {
-        let fits = is_simple(key);
-        if !fits {
-            parent.long_key(key, &entry.key);
-        }
-        fits && (parent.literal || entry.value.node != Node::Null)
-    });
-    Fields::of(parent, set, Role::Other)
+impl<'de> MapAccess<'de> for Fields<'_> {
+    type Error = Stop;
+
+    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, Stop> {
+        let Some((key, value)) = self.left.next() else { return Ok(None) };
+        self.value = Some(value);
+        seed.deserialize(StrDeserializer::new(key)).map(Some)
+    }
+
+    fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Stop> {
+        let Some(item) = self.value.take() else { return Err(Stop::Reported) };
+        item.checked(seed.deserialize(item))
+    }
+}
+
+/// The entries of a map with keys of any type.
+pub(super) struct Entries<'a> {
+    parent: &'a Item<'a>,
+    left: std::vec::IntoIter<(&'a String, &'a Entry)>,
+    value: Option<(&'a String, &'a Entry)>,
+}
+
+impl<'a> Entries<'a> {
+    /// A null removes its entry, unless nulls are literal. Reports long keys, and a node that is no map.
+    pub(super) fn new(parent: &'a Item<'a>) -> Entries<'a> {
+        let is_set = |(key, entry): &(&String, &Entry)| {
+            let fits = is_simple(key);
+            if !fits {
+                parent.long_key(key, &entry.key);
+            }
+            fits && (parent.literal || entry.value.node != Node::Null) && parent.reader.is_usable(&entry.value)
+        };
+        let left: Vec<_> = if let Node::Map(map) = &parent.tree.node {
+            map.iter().filter(is_set).collect()
+        } else {
+            parent.hole("a map", &parent.map_fix());
+            Vec::new()
+        };
+        Entries { parent, left: left.into_iter(), value: None }
+    }
 }
 
 /// True if a key, with its escapes, is short enough to stand before its `:`. YAML searches only 1024 characters for the
@@ -62,55 +97,25 @@ fn is_simple(key: &str) -> bool {
     key.chars().map(|c| if c.is_ascii_graphic() { 1 } else { c.escape_default().len() }).sum::<usize>() < 900
 }
 
-impl<'de> MapAccess<'de> for Fields<'_> {
+impl<'de> MapAccess<'de> for Entries<'_> {
     type Error = Stop;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, Stop> {
         self.value = self.left.next();
         let Some((key, entry)) = self.value else { return Ok(None) };
-        if self.role == Role::Field {
-            return seed.deserialize(StrDeserializer::new(key)).map(Some);
-        }
         let tree = Tree::scalar(key.as_str(), false, entry.key.clone());
-        let path = Path::Key(&self.parent.path, key);
-        let item = Item { tree: &tree, path, role: Role::Key, part: &raw const entry.value, ..*self.parent };
+        let item = Item { tree: &tree, ..self.parent.child(key, entry, Role::Key) };
         item.checked(seed.deserialize(item)).map(Some)
     }
 
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Stop> {
         let Some((key, entry)) = self.value.take() else { return Err(Stop::Reported) };
-        let path = Path::Key(&self.parent.path, key);
-        let tree = &entry.value;
-        let item = Item { tree, path, role: self.role, part: tree, ..*self.parent };
+        let item = self.parent.child(key, entry, Role::Other);
         item.checked(seed.deserialize(item))
     }
 
     fn size_hint(&self) -> Option<usize> {
         Some(self.left.len())
-    }
-}
-
-/// A struct with this field can be written as its value alone: `TZ: UTC` for `TZ: { value: UTC }`.
-pub(super) const VALUE: &str = "value";
-
-/// The entries of a struct that is written as its [`VALUE`] alone.
-pub(super) struct OnlyValue<'a> {
-    pub(super) item: &'a Item<'a>,
-    pub(super) is_read: bool,
-}
-
-impl<'de> MapAccess<'de> for OnlyValue<'_> {
-    type Error = Stop;
-
-    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, Stop> {
-        if std::mem::replace(&mut self.is_read, true) {
-            return Ok(None);
-        }
-        seed.deserialize(StrDeserializer::new(VALUE)).map(Some)
-    }
-
-    fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Stop> {
-        seed.deserialize(*self.item)
     }
 }
 
@@ -130,9 +135,7 @@ impl<'de> SeqAccess<'de> for Items<'_> {
     type Error = Stop;
 
     fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, Stop> {
-        let unusable = &self.parent.reader.unusable;
-        let Some((index, tree)) = self.left.find(|(_, tree)| !unusable.borrow().contains(&std::ptr::from_ref(*tree)))
-        else {
+        let Some((index, tree)) = self.left.find(|(_, tree)| self.parent.reader.is_usable(tree)) else {
             return Ok(None);
         };
         let path = Path::Index(&self.parent.path, index);

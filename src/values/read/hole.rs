@@ -1,6 +1,7 @@
-use serde::de::value::{MapDeserializer, SeqDeserializer, StrDeserializer};
+use serde::de::value::{SeqDeserializer, StrDeserializer};
 use serde::de::{DeserializeSeed, Deserializer, EnumAccess, VariantAccess, Visitor};
 
+use super::access::Fields;
 use super::stop::Stop;
 
 /// Takes the place of an unusable value, and returns an empty value of any type.
@@ -11,8 +12,6 @@ pub(super) struct Hole {
 }
 
 const DEEPEST: usize = 32;
-
-type NoEntries<'a> = std::iter::Empty<(&'a str, &'a str)>;
 
 macro_rules! empty {
     ($($method:ident $visit:ident $value:expr;)*) => {
@@ -44,7 +43,7 @@ impl<'de> Deserializer<'de> for Hole {
         deserialize_bytes visit_bytes &[];
         deserialize_byte_buf visit_bytes &[];
         deserialize_seq visit_seq SeqDeserializer::new(std::iter::empty::<&str>());
-        deserialize_map visit_map MapDeserializer::new(NoEntries::default());
+        deserialize_map visit_map Fields::none();
     }
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Stop> {

@@ -1,7 +1,7 @@
 use serde::de::{Deserializer, Visitor};
 
 use super::Reader;
-use super::access::{Fields, Items, OnlyValue, VALUE, entries};
+use super::access::{Entries, Fields, Items};
 use super::hole::Hole;
 use super::stop::Stop;
 use super::variant::Variant;
@@ -33,6 +33,12 @@ pub(super) struct Item<'a> {
 impl<'a> Item<'a> {
     pub(super) fn top(reader: &'a Reader<'a>, tree: &'a Tree) -> Item<'a> {
         Item { reader, tree, path: Path::Top, role: Role::Other, literal: false, part: tree }
+    }
+
+    /// Returns the value of an entry of this map.
+    pub(super) fn child(&'a self, key: &'a str, entry: &'a Entry, role: Role) -> Item<'a> {
+        let tree = &entry.value;
+        Item { tree, path: Path::Key(&self.path, key), role, part: tree, ..*self }
     }
 
     /// Returns the built-in default of the field `key`.
@@ -135,10 +141,11 @@ impl<'de> Deserializer<'de> for Item<'_> {
     }
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Stop> {
-        let Node::List(list) = &self.tree.node else {
-            return self.checked(
-                self.hole("a list", "write a list, `[a, b]`; `[]` is the empty one").deserialize_seq(visitor),
-            );
+        let list: &[Tree] = if let Node::List(list) = &self.tree.node {
+            list
+        } else {
+            self.hole("a list", "write a list, `[a, b]`; `[]` is the empty one");
+            &[]
         };
         self.checked(visitor.visit_seq(Items::new(&self, list)))
     }
@@ -163,10 +170,7 @@ impl<'de> Deserializer<'de> for Item<'_> {
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Stop> {
-        let Node::Map(map) = &self.tree.node else {
-            return self.checked(self.hole("a map", &self.map_fix()).deserialize_map(visitor));
-        };
-        self.checked(visitor.visit_map(entries(&self, map)))
+        self.checked(visitor.visit_map(Entries::new(&self)))
     }
 
     fn deserialize_struct<V: Visitor<'de>>(
@@ -175,16 +179,7 @@ impl<'de> Deserializer<'de> for Item<'_> {
         fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Stop> {
-        match &self.tree.node {
-            Node::Map(map) => self.checked(visitor.visit_map(Fields::new(&self, map, fields))),
-            Node::Scalar { .. } if fields.contains(&VALUE) => {
-                self.checked(visitor.visit_map(OnlyValue { item: &self, is_read: false }))
-            }
-            _ => {
-                let hole = self.hole("a map of settings", &self.settings_fix(fields));
-                self.checked(hole.deserialize_map(visitor))
-            }
-        }
+        self.checked(visitor.visit_map(Fields::new(&self, fields)))
     }
 
     fn deserialize_enum<V: Visitor<'de>>(

@@ -79,3 +79,9 @@ struct Reader<'f> {
     /// True if the last scalar was read as a number.
     numeric: Cell<bool>,
 }
+
+impl Reader<'_> {
+    fn is_usable(&self, tree: &Tree) -> bool {
+        !self.unusable.borrow().contains(&std::ptr::from_ref(tree))
+    }
+}

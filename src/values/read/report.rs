@@ -168,12 +168,15 @@ impl Item<'_> {
 
     /// Turns an error of a type into a finding about this node, and leaves the node out of the next pass.
     pub(super) fn checked<T>(&self, result: Result<T, Stop>) -> Result<T, Stop> {
+        result.map_err(|stop| self.report(stop))
+    }
+
+    fn report(&self, stop: Stop) -> Stop {
         let unset = self.tree.node == Node::Null && self.role == Role::Field;
-        match result {
-            Ok(value) => return Ok(value),
-            Err(Stop::Reported) => return Err(Stop::Reported),
-            Err(_) if unset => {}
-            Err(Stop::Missing(field)) => {
+        match stop {
+            Stop::Reported => return stop,
+            _ if unset => {}
+            Stop::Missing(field) => {
                 let removed = match self.tree.get(&[field]) {
                     Some(null) => format!("; it was removed {}", whence(&null.place)),
                     None => String::new(),
@@ -181,7 +184,7 @@ impl Item<'_> {
                 let sentence = format!("{} needs `{}`{removed}", self.name(), quoted(field));
                 self.error("missing-key", sentence, format!("set `{}`", quoted(field)));
             }
-            Err(Stop::Refused(message)) => {
+            Stop::Refused(message) => {
                 let sentence = format!("{} is not valid: {}", self.name(), message.trim_end_matches('.'));
                 self.error(
                     "bad-value",
@@ -191,7 +194,7 @@ impl Item<'_> {
             }
         }
         self.reader.unusable.borrow_mut().insert(self.part);
-        Err(Stop::Reported)
+        Stop::Reported
     }
 }
 
