@@ -157,6 +157,18 @@ impl Output {
         }
     }
 
+    /// Prints the messages, and then what `write` writes. After an error stdout must be empty, so only a command's last step
+    /// may call this.
+    fn print(&mut self, write: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<(), Failure> {
+        let _ = io::stderr().write_all(std::mem::take(&mut self.messages).as_bytes());
+        let buffered = || {
+            let mut out = io::BufWriter::new(io::stdout());
+            write(&mut out).and_then(|()| out.flush())
+        };
+        let failed = |error| Failure::Io(anyhow::Error::new(error).context("cannot write to standard output"));
+        stdout::written(buffered).map_err(failed)
+    }
+
     /// Adds findings that did not stop the run.
     pub fn warn(&mut self, findings: kube_verdict::source::Findings) {
         let sorted = without_secrets(findings);
@@ -166,7 +178,9 @@ impl Output {
     }
 }
 
-fn finish(result: Result<(), Failure>, output: Output) -> ExitCode {
+fn finish(result: Result<(), Failure>, mut output: Output) -> ExitCode {
+    let text = std::mem::take(&mut output.text);
+    let result = result.and_then(|()| output.print(|out| out.write_all(&text)));
     let failed = |failure: Failure| {
         let text = match failure {
             Failure::Findings(findings) => {
@@ -182,11 +196,6 @@ fn finish(result: Result<(), Failure>, output: Output) -> ExitCode {
         let code = failure.exit_code();
         failed(failure);
         return ExitCode::from(code);
-    }
-    let _ = io::stderr().write_all(output.messages.as_bytes());
-    if let Err(error) = stdout::write(&output.text) {
-        failed(Failure::Io(anyhow::Error::new(error).context("cannot write to standard output")));
-        return ExitCode::from(3);
     }
     ExitCode::from(output.verdict)
 }

@@ -48,11 +48,11 @@ pub fn run(args: &Render, output: &mut Output) -> Result<(), Failure> {
         output.messages.push_str(&summary(&written, folder));
         return Ok(());
     }
-    match args.output {
-        Format::Yaml => emit::stream(&checked, &mut output.text)?,
-        Format::Json => emit::json(&checked, &mut output.text)?,
-        Format::Name => emit::name(&checked, &mut output.text)?,
-    }
+    output.print(|out| match args.output {
+        Format::Yaml => emit::stream(&checked, out),
+        Format::Json => emit::json(&checked, out),
+        Format::Name => emit::name(&checked, out),
+    })?;
     // The process ends here. Freeing every object would take a tenth of its time.
     std::mem::forget((tree, platform, checked));
     Ok(())

@@ -2,11 +2,6 @@
 
 use std::io::{self, Write};
 
-/// Writes all of `text` to standard output.
-pub fn write(text: &[u8]) -> io::Result<()> {
-    if text.is_empty() { Ok(()) } else { written(|| io::stdout().write_all(text)) }
-}
-
 /// Runs a function that writes to standard output. A reader that stops early, like `head`, is not an error.
 pub fn written(write: impl FnOnce() -> io::Result<()>) -> io::Result<()> {
     match write().and_then(|()| io::stdout().flush()) {
