@@ -33,7 +33,6 @@ impl<'n> Value<'n> {
     }
 
     /// Returns the field `name`, which may be absent.
-    #[inline]
     pub fn get(self, name: &'static str) -> Value<'n> {
         match self.child(name) {
             Some(child) => self.below(child),
