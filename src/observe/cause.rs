@@ -115,8 +115,7 @@ fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
     // A process that starts fails its startup probe for a while, and some probes print nothing.
     let probe = warning.and_then(|said| said.strip_prefix("Readiness probe failed:")).map(str::trim);
     let probe = probe.filter(|said| !said.is_empty() && !said.contains("refused")).map(str::to_owned);
-    let complaint =
-        || log.known().and_then(|log| log::latest_complaint(log)).map(|line| format!("its log says: {line}"));
+    let complaint = || log.known().and_then(|log| log::latest_complaint(log));
     (Trouble::NotReady, probe.or_else(complaint).unwrap_or("it is starting".to_owned()))
 }
 

@@ -101,11 +101,14 @@ pub fn latest_obstacle(log: &str) -> Option<&str> {
     log.lines().rfind(|line| line.contains(" waits: ") || line.contains("FAILED"))
 }
 
-/// Returns the latest complaint of a process that runs, or else its last line.
+/// Quotes the latest complaint of a process that runs, or else its last line, which is then not presented as a cause.
 pub fn latest_complaint(log: &str) -> Option<String> {
     let entries = entries(log);
     let complains = |entry: &&Entry| entry.is_error() || entry.is_fatal() || entry.level == "WARN";
-    entries.iter().rev().take(NEARBY).find(complains).or(entries.last()).map(Entry::root)
+    Some(match entries.iter().rev().take(NEARBY).find(complains) {
+        Some(complaint) => format!("its log says: {}", complaint.root()),
+        None => format!("the cause is unknown; its log ends with: {}", entries.last()?.root()),
+    })
 }
 
 fn entries(log: &str) -> Vec<Entry> {

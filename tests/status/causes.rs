@@ -179,6 +179,8 @@ fn with_all_of_kafka_down_no_pod_is_entered() {
 fn a_pod_that_runs_says_what_it_waits_for() {
     let mut site = kafka();
     site.fail("orders-kafka-1", json!({ "running": {} }), json!({}));
+    site.write("orders-kafka-1", "log", "[2026] INFO Loading (a.B)\n");
+    assert_eq!(site.first_problem(), "not-ready: the cause is unknown; its log ends with: Loading");
     site.write(
         "orders-kafka-1",
         "log",
