@@ -252,6 +252,10 @@ fn a_client_gets_the_listener_that_fits_it() {
     }));
     let show = |more: &[&str]| cpgen(&[&["show", "client", "-f", "-"], more].concat(), &values.to_string());
     let of = |more: &[&str]| entries(&show(more).text).into_iter().collect::<BTreeMap<_, _>>();
+    let without_user = show(&[]);
+    assert!(without_user.text.is_empty() && without_user.messages.contains("name a user"));
+    let open = cpgen(&["show", "client", "-f", "-", "-o", "java"], "name: open");
+    assert!(open.text.ends_with("security.protocol=PLAINTEXT\n"), "{}", open.text);
     let java = of(&["shop", "-o", "java"]);
     assert_eq!(java["bootstrap.servers"], "orders-kafka.s.svc.cluster.local:9092");
     assert!(java["sasl.jaas.config"].ends_with(r#"username="shop" password="${dir:/etc/kafka/secrets/shop:pw}";"#));

@@ -32,7 +32,8 @@ pub struct Secrets {
 #[cfg_attr(doc, doc = "`cpgen show client`.")]
 #[derive(Args, Debug)]
 pub struct ShowClient {
-    /// The user: a key of `users`, or for OAuth the id of the client.
+    /// The user: a key of `users`, or for OAuth the id of the client. The default fits a listener without authentication.
+    #[arg(default_value = crate::overview::client::ANONYMOUS)]
     pub user: String,
     /// The files and flags that set values.
     #[command(flatten)]

@@ -13,6 +13,8 @@ use crate::secrets::{login, quoted};
 const OAUTH: &str = "org.apache.kafka.common.security.oauthbearer";
 /// Stands for a Secret that the values do not name.
 const YOURS: &str = "YOUR-SECRET";
+/// Kafka's name for a client that does not log in.
+pub(crate) const ANONYMOUS: &str = "ANONYMOUS";
 
 enum Login<'a> {
     None,
@@ -48,7 +50,7 @@ impl<'a> Client<'a> {
             _ if listener.authentication.is_none() => {
                 (is_subject(user) == listener.needs_certificate()).then_some(Login::None)
             }
-            _ if is_subject(user) => None,
+            _ if is_subject(user) || user == ANONYMOUS => None,
             (None, Some(oauth)) => Some(Login::Token(oauth)),
             (None, None) => listener
                 .takes(Mechanism::Plain)
@@ -63,8 +65,11 @@ impl<'a> Client<'a> {
         else {
             let which = wanted.map_or("no listener".to_owned(), |name| format!("no listener `{}`", excerpt(name)));
             let names: Vec<&str> = kafka.listeners.keys().map(String::as_str).collect();
-            let fix =
-                format!("add it to `users` with `authentication`, or take another --listener: {}", names.join(", "));
+            let remedy = match user {
+                ANONYMOUS => "name a user, as in `cpgen show client USER`",
+                _ => "add it to `users` with `authentication`",
+            };
+            let fix = format!("{remedy}, or take another --listener: {}", names.join(", "));
             return Err((format!("{which} takes the user `{}`", excerpt(user)), fix));
         };
         Ok(Client { user, mount, name, listener, bootstrap: bootstrap_servers(&platform.instances, name), login })
