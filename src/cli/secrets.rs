@@ -33,7 +33,7 @@ pub struct Secrets {
 #[derive(Args, Debug)]
 pub struct ShowClient {
     /// The user: a key of `users`, or for OAuth the id of the client. The default fits a listener without authentication.
-    #[arg(default_value = crate::overview::client::ANONYMOUS)]
+    #[arg(default_value = "ANONYMOUS")]
     pub user: String,
     /// The files and flags that set values.
     #[command(flatten)]

@@ -6,15 +6,13 @@ use crate::model::part::listener::Listener;
 use crate::model::part::oauth::OAuth;
 use crate::model::part::sasl::Mechanism;
 use crate::model::part::secret::SecretKey;
-use crate::model::resolved::{Properties, bootstrap_servers, is_subject};
+use crate::model::resolved::{ANONYMOUS, Properties, bootstrap_servers, is_subject};
 use crate::model::{Platform, Values};
 use crate::secrets::{login, quoted};
 
 const OAUTH: &str = "org.apache.kafka.common.security.oauthbearer";
 /// Stands for a Secret that the values do not name.
 const YOURS: &str = "YOUR-SECRET";
-/// Kafka's name for a client that does not log in.
-pub(crate) const ANONYMOUS: &str = "ANONYMOUS";
 
 enum Login<'a> {
     None,
