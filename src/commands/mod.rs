@@ -180,22 +180,18 @@ impl Output {
 
 fn finish(result: Result<(), Failure>, mut output: Output) -> ExitCode {
     let text = std::mem::take(&mut output.text);
-    let result = result.and_then(|()| output.print(|out| out.write_all(&text)));
-    let failed = |failure: Failure| {
-        let text = match failure {
-            Failure::Findings(findings) => {
-                let sorted = without_secrets(findings);
-                format!("{}{}\n", report(&sorted, output.colour), count(&sorted))
-            }
-            Failure::Usage(message) => format!("error: {}\n", visible(message)),
-            Failure::Io(error) => format!("error: {}\n", visible(format_args!("{error:#}"))),
-        };
-        let _ = io::stderr().write_all(text.as_bytes());
+    let Err(failure) = result.and_then(|()| output.print(|out| out.write_all(&text))) else {
+        return ExitCode::from(output.verdict);
     };
-    if let Err(failure) = result {
-        let code = failure.exit_code();
-        failed(failure);
-        return ExitCode::from(code);
-    }
-    ExitCode::from(output.verdict)
+    let code = failure.exit_code();
+    let message = match failure {
+        Failure::Findings(findings) => {
+            let sorted = without_secrets(findings);
+            format!("{}{}\n", report(&sorted, output.colour), count(&sorted))
+        }
+        Failure::Usage(message) => format!("error: {}\n", visible(message)),
+        Failure::Io(error) => format!("error: {}\n", visible(format_args!("{error:#}"))),
+    };
+    let _ = io::stderr().write_all(message.as_bytes());
+    ExitCode::from(code)
 }

@@ -36,7 +36,7 @@ impl<'a> Fields<'a> {
             Node::Map(map) => map.iter().filter_map(field).collect(),
             Node::Scalar { .. } if fields.contains(&VALUE) => vec![(VALUE, *item)],
             _ => {
-                item.hole("a map of settings", &item.settings_fix(fields));
+                item.mismatch("a map of settings", &item.settings_fix(fields));
                 Vec::new()
             }
         };
@@ -84,7 +84,7 @@ impl<'a> Entries<'a> {
         let left: Vec<_> = if let Node::Map(map) = &parent.tree.node {
             map.iter().filter(is_set).collect()
         } else {
-            parent.hole("a map", &parent.map_fix());
+            parent.mismatch("a map", &parent.map_fix());
             Vec::new()
         };
         Entries { parent, left: left.into_iter(), value: None }

@@ -49,12 +49,11 @@ impl<'a> Item<'a> {
         }
     }
 
-    /// Reports a wrong type and returns an empty value. A null in a field is not reported; the next pass leaves it out.
-    pub(super) fn hole(&self, wanted: &str, fix: &str) -> Hole {
+    /// Reports a wrong type. A null in a field is not reported; the next pass leaves it out.
+    pub(super) fn mismatch(&self, wanted: &str, fix: &str) {
         if !self.is_unset() {
             self.wrong_type(wanted, fix);
         }
-        Hole::default()
     }
 
     /// True if this is a field that is not set. Only an `Option` accepts null, so the next pass leaves the field out.
@@ -144,7 +143,7 @@ impl<'de> Deserializer<'de> for Item<'_> {
         let list: &[Tree] = if let Node::List(list) = &self.tree.node {
             list
         } else {
-            self.hole("a list", "write a list, `[a, b]`; `[]` is the empty one");
+            self.mismatch("a list", "write a list, `[a, b]`; `[]` is the empty one");
             &[]
         };
         self.checked(visitor.visit_seq(Items::new(&self, list)))
@@ -154,8 +153,8 @@ impl<'de> Deserializer<'de> for Item<'_> {
         match &self.tree.node {
             Node::List(list) if list.len() == length => self.checked(visitor.visit_seq(Items::new(&self, list))),
             _ => {
-                let hole = self.hole(&format!("a list of {length} items"), "write a list, `[a, b]`, of that length");
-                self.checked(hole.deserialize_tuple(length, visitor))
+                self.mismatch(&format!("a list of {length} items"), "write a list, `[a, b]`, of that length");
+                self.checked(Hole::default().deserialize_tuple(length, visitor))
             }
         }
     }

@@ -115,7 +115,7 @@ impl Item<'_> {
     }
 
     fn lost<T: Default>(&self, wanted: &str, fix: &str) -> T {
-        self.hole(wanted, fix);
+        self.mismatch(wanted, fix);
         T::default()
     }
 }

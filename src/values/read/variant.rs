@@ -36,7 +36,7 @@ impl<'a> Variant<'a> {
                 None
             }
             Node::List(_) | Node::Null => {
-                item.hole("one choice", &format!("choose one of {}", listed(variants)));
+                item.mismatch("one choice", &format!("choose one of {}", listed(variants)));
                 None
             }
         }
