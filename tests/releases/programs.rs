@@ -8,3 +8,6 @@ mod e6a9441;
 
 #[path = "9df425b4/program.rs"]
 mod v9df425b4;
+
+#[path = "6764a5bd/program.rs"]
+mod v6764a5bd;
