@@ -3,6 +3,7 @@
 
 mod carried;
 mod histories;
+mod interference;
 mod lab;
 mod operating;
 mod owners;

@@ -289,6 +289,21 @@ fn changes_that_harm_are_named() {
     }
 }
 
+/// The checksum of a key is that of the risk's sentence, so a reworded sentence would void keys that wait in pull requests.
+#[test]
+fn the_keys_that_a_release_has_printed_stay_valid() {
+    let recorded = std::fs::read_to_string(project("tests/releases/6764a5bd/keys.tsv")).unwrap();
+    assert!(recorded.lines().count() > 50);
+    for line in recorded.lines() {
+        let [keys, old, new] = Vec::from_iter(line.split('\t'))[..] else { panic!("{line}") };
+        let file = |text: &str| format!("name: orders\n{}\n", text.replace("; ", "\n"));
+        let folder = Folder::with(&[("old.yaml", &file(old)), ("new.yaml", &file(new))]);
+        let report =
+            folder.run(&["diff", "old.yaml", "new.yaml", "--namespace", "kafka", "--fail-on", "unstaged"]).stdout;
+        keys.split(' ').for_each(|key| assert!(report.contains(&format!("  {key}: ")), "{key} is void: {line}"));
+    }
+}
+
 #[test]
 fn a_restart_that_erases_the_only_copy_is_named() {
     let disk = "storage: { disk0: { ephemeral: true } }";

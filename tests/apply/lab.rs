@@ -3,19 +3,20 @@
 use std::cell::RefCell;
 use std::collections::HashMap;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use cpgen::cluster::ObjectRef;
 use cpgen::commands::{Operation, Prepared};
 use serde_json::{Value, json};
 
 use crate::support::binary::Folder;
-use crate::support::memory::{End, Manager, Outcome, World, fields, label, text};
+use crate::support::memory::{Command, End, Manager, Outcome, World, fields, label, text};
 use crate::support::platform::merged;
 
 /// Reads each command line and renders each file once, because histories repeat them.
 pub struct Lab {
     pub folder: Folder,
-    commands: RefCell<HashMap<String, Rc<Prepared>>>,
+    commands: RefCell<HashMap<String, Command>>,
     renders: RefCell<HashMap<String, Rc<Vec<Value>>>>,
 }
 
@@ -65,27 +66,32 @@ impl Lab {
         world
     }
 
-    /// Runs `cpgen apply --yes` with the words of `line`, or the other command that it begins with. Its files are in the folder.
-    pub fn run(&self, world: &mut World, line: &str, end: End) -> Outcome {
-        let prepare = || {
+    /// Reads `cpgen apply` with the words of `line`, or the other command that it begins with. Its files are in the folder.
+    pub fn command(&self, line: &str) -> Command {
+        let parse = || -> Command {
+            let is_apply = !["rollback", "restart", "uninstall"].iter().any(|verb| line.starts_with(verb));
             let path = |word: &str| {
                 if self.folder.has(word) { self.folder.0.join(word).display().to_string() } else { word.to_owned() }
             };
-            let words: Vec<String> =
-                format!("cpgen apply --yes{} {line}", if line.contains("--timeout") { "" } else { " --timeout 3m" })
-                    .split(' ')
-                    .map(path)
-                    .collect();
-            Rc::new(Prepared::parse(&words.iter().map(String::as_str).collect::<Vec<_>>()).unwrap())
+            let (verb, timeout) =
+                (is_apply.then_some("apply"), (!line.contains("--timeout")).then_some("--timeout=3m"));
+            let own: Vec<String> = line.split(' ').map(path).collect();
+            let words =
+                Vec::from_iter(["cpgen"].into_iter().chain(verb).chain(own.iter().map(|word| &**word)).chain(timeout));
+            if is_apply {
+                let command = Prepared::parse(&words).unwrap();
+                Arc::new(move |kubectl, host| command.run(kubectl, host))
+            } else {
+                let command = Operation::parse(&words).unwrap();
+                Arc::new(move |kubectl, host| command.run(kubectl, host))
+            }
         };
-        let mut outcome = if ["rollback", "restart", "uninstall"].iter().any(|verb| line.starts_with(verb)) {
-            let line = format!("cpgen {line} --yes --timeout 3m");
-            let operation = Operation::parse(&Vec::from_iter(line.split(' '))).unwrap();
-            world.run_with(|kubectl, host| operation.run(kubectl, host), end)
-        } else {
-            let command = self.commands.borrow_mut().entry(line.to_owned()).or_insert_with(prepare).clone();
-            world.run(&command, end)
-        };
+        self.commands.borrow_mut().entry(line.to_owned()).or_insert_with(parse).clone()
+    }
+
+    /// Runs a [`Lab::command`] with `--yes`.
+    pub fn run(&self, world: &mut World, line: &str, end: End) -> Outcome {
+        let mut outcome = world.run_with(&*self.command(&format!("{line} --yes")), end);
         outcome.said = outcome.said.replace(&format!("{}/", self.folder.0.display()), "");
         assert_eq!(world.violations, Vec::<String>::new(), "{line}:\n{}", outcome.said);
         assert!(
@@ -113,13 +119,19 @@ impl Lab {
         outcome.said
     }
 
-    /// Checks what "complete" promises: the cluster has what these values render and nothing else, and all of it runs.
     #[track_caller]
     pub fn assert_complete(&self, world: &World, name: &str, story: &str) {
+        if let Some(fault) = self.incomplete(world, name) {
+            panic!("{fault}\n{story}");
+        }
+    }
+
+    /// Checks what "complete" promises: the cluster has what these values render and nothing else, and all of it runs.
+    pub fn incomplete(&self, world: &World, name: &str) -> Option<String> {
         let manifests = self.manifests(name);
         for manifest in manifests.iter() {
             let reference = ObjectRef::of(manifest);
-            let live = world.objects.get(&reference).unwrap_or_else(|| panic!("{reference} is missing\n{story}"));
+            let Some(live) = world.objects.get(&reference) else { return Some(format!("{reference} is missing")) };
             let mut rendered = live.clone();
             // Another manager has set this field. The fields of a chart stay after a takeover too.
             if let Some(annotations) =
@@ -129,33 +141,33 @@ impl Lab {
             }
             let is_adopted = !live["metadata"]["annotations"]["meta.helm.sh/release-name"].is_null();
             let expected = if is_adopted { fields::merged("", &rendered, manifest) } else { manifest.clone() };
-            for part in ["spec", "data", "binaryData"] {
-                assert!(
-                    rendered[part] == expected[part],
-                    "{reference} differs in {part}:\n{}\n{}\n{story}",
-                    rendered[part],
-                    expected[part]
-                );
+            if let Some(part) = ["spec", "data", "binaryData"].into_iter().find(|part| rendered[part] != expected[part])
+            {
+                return Some(format!("{reference} differs in {part}:\n{}\n{}", rendered[part], expected[part]));
             }
             let (status, count) = (&live["status"], &live["spec"]["replicas"]);
-            match text(live, "/kind") {
-                "StatefulSet" => assert!(
-                    [&status["updatedReplicas"], &status["readyReplicas"], &status["replicas"]] == [count; 3],
-                    "{reference}: {status}\n{story}"
-                ),
-                "Job" => assert_eq!(status["succeeded"], 1, "{reference}\n{story}"),
-                _ => {}
+            let runs = match text(live, "/kind") {
+                "StatefulSet" => {
+                    [&status["updatedReplicas"], &status["readyReplicas"], &status["replicas"]] == [count; 3]
+                }
+                "Job" => status["succeeded"] == 1,
+                _ => true,
+            };
+            if !runs {
+                return Some(format!("{reference}: {status}"));
             }
         }
         let names: Vec<ObjectRef> = manifests.iter().map(ObjectRef::of).collect();
-        let is_left = |(name, object): &(&ObjectRef, &Value)| {
-            !label(object, "cpgen.dev/platform").is_empty()
-                && !names.contains(name)
-                && !["pod", "persistentvolumeclaim"].contains(&&*name.kind)
-        };
-        let left: Vec<String> = world.objects.iter().filter(is_left).map(|(name, _)| name.to_string()).collect();
-        assert!(left.is_empty() && !world.has_moves, "left: {left:?}, moves: {}\n{story}", world.has_moves);
+        let left =
+            Vec::from_iter(platform_objects(world).filter(|name| !names.contains(name)).map(ToString::to_string));
+        (!left.is_empty() || world.has_moves).then(|| format!("left: {left:?}, moves: {}", world.has_moves))
     }
+}
+
+/// Iterates over the objects with the label of a platform, without pods and PVCs.
+pub fn platform_objects(world: &World) -> impl Iterator<Item = &ObjectRef> {
+    let labelled = world.objects.iter().filter(|(_, object)| !label(object, "cpgen.dev/platform").is_empty());
+    labelled.map(|(name, _)| name).filter(|name| !["pod", "persistentvolumeclaim"].contains(&&*name.kind))
 }
 
 /// Returns the names that the last line of a run asks for.

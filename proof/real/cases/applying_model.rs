@@ -122,7 +122,10 @@ impl Both<'_> {
             .chain(more.iter().copied())
             .collect();
         let prepared = Prepared::parse(&words).map_err(|failure| anyhow::anyhow!("{failure:?}"))?;
-        let model = self.world.run(&prepared, if applies == 0 { End::Never } else { End::AfterApplies(applies) });
+        let model = self.world.run_with(
+            |kubectl, host| prepared.run(kubectl, host),
+            if applies == 0 { End::Never } else { End::AfterApplies(applies) },
+        );
 
         let folder = self.cluster.folder().join("killer");
         fs::write(folder.join("applies"), "")?;

@@ -1,6 +1,6 @@
 //! The controllers of StatefulSets, Deployments, Jobs and PVCs, and what the Jobs do to Kafka.
 //!
-//! A pod with the annotation `crash` never gets ready. A Job ends only while all nodes are ready.
+//! A pod with the annotation `crash` never gets ready, nor does a node that is older than the metadata. A Job ends only while all nodes are ready.
 
 use cpgen::cluster::ObjectRef;
 use serde_json::{Value, json};
@@ -111,14 +111,17 @@ impl World {
             json!([{ "kind": owner["kind"], "name": name(owner), "uid": owner["metadata"]["uid"] }]);
         for claim in claims(owner) {
             let pvc = format!("{}-{pod_name}", name(claim));
-            if self.get(&format!("persistentvolumeclaim/{pvc}")).is_none() {
+            // A PVC that is being deleted has gone with its pod.
+            let reference = ObjectRef::new("", "PersistentVolumeClaim", &pvc);
+            if self.objects.get(&reference).is_none_or(|old| !old["metadata"]["deletionTimestamp"].is_null()) {
+                self.objects.remove(&reference);
                 let metadata = json!({ "name": pvc, "labels": owner["spec"]["selector"]["matchLabels"] });
                 self.store(json!({ "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": claim["spec"] }));
             }
             let volume = json!({ "name": name(claim), "persistentVolumeClaim": { "claimName": pvc } });
             pod["spec"]["volumes"].as_array_mut().unwrap().push(volume);
         }
-        let crashes = !template["metadata"]["annotations"]["crash"].is_null();
+        let crashes = !template["metadata"]["annotations"]["crash"].is_null() || !self.reads_metadata(template);
         let last = json!({ "terminated": { "exitCode": 137, "reason": "OOMKilled" } });
         let container = json!({ "name": "main", "ready": false, "restartCount": 5, "state": last, "lastState": last });
         let ready = json!({ "type": "Ready", "status": if crashes { "False" } else { "True" } });
@@ -203,6 +206,9 @@ impl World {
             for (set, count) in operation["remaining"].as_object().into_iter().flatten() {
                 self.drained.extend((count.as_u64().unwrap()..10).map(|ordinal| format!("{set}-{ordinal}")));
             }
+        }
+        if stage == "metadata-version" {
+            self.raise_metadata();
         }
         // A drain leaves its cordons.
         self.has_moves &= !["balance", "release", "cancel"].contains(&stage);

@@ -27,13 +27,32 @@ fn is_broker(pod: &Value) -> bool {
     label(pod, "app.kubernetes.io/name") == "kafka"
 }
 
+/// Returns the newest level of `metadata.version` that a pod knows. `None` if it is no node of a KRaft cluster.
+pub(super) fn newest_level(pod: &Value) -> Option<u64> {
+    let levels = [("7.9", 21), ("8.2", 29), ("8.3", 30)];
+    let is_node = is_broker(pod) || label(pod, "app.kubernetes.io/name") == "kraft";
+    let image = text(pod, "/spec/containers/0/image").rsplit(':').next().filter(|_| is_node)?;
+    levels.into_iter().find(|(version, _)| image.starts_with(version)).map(|(_, level)| level)
+}
+
 impl World {
+    /// Formats a new cluster. Returns false for a node that is older than the metadata.
+    pub(super) fn reads_metadata(&mut self, pod: &Value) -> bool {
+        newest_level(pod).is_none_or(|newest| *self.metadata_level.get_or_insert(newest) <= newest)
+    }
+
+    /// Raises `metadata.version` as far as all nodes allow, also those that are about to start.
+    pub fn raise_metadata(&mut self) {
+        let templates = self.of_kind("StatefulSet").map(|set| &set["spec"]["template"]);
+        let allowed = self.of_kind("Pod").chain(templates).filter_map(newest_level).min();
+        self.metadata_level = self.metadata_level.max(allowed);
+    }
+
     pub(super) fn start_node(&mut self, pod: &mut Value, template: &Value) {
         let main = &template["spec"]["containers"][0];
         let waits =
             main["env"].as_array().into_iter().flatten().filter(|entry| text(entry, "/name").starts_with("CPGEN_WAIT"));
-        pod["spec"]["containers"] =
-            json!([{ "name": main["name"], "ports": main["ports"], "env": Vec::from_iter(waits) }]);
+        pod["spec"]["containers"] = json!([{ "name": main["name"], "image": main["image"], "ports": main["ports"], "env": Vec::from_iter(waits) }]);
         let live =
             template["spec"]["volumes"].as_array().into_iter().flatten().filter(|volume| volume["name"] == "live");
         pod["spec"]["volumes"].as_array_mut().unwrap().extend(live.cloned());
@@ -74,7 +93,7 @@ impl World {
         let leader = controllers.iter().find(|pod| **pod == kafka.leader).or(controllers.first()).copied();
         let answer = |task: &&str| {
             let words: Vec<&str> = task.split(' ').collect();
-            let beans = match words[..] {
+            let mut beans = match words[..] {
                 ["jolokia", _, "b", ..] => vec![
                     ("server:type=KafkaServer,name=BrokerState", 3),
                     ("server:type=ReplicaManager,name=LeaderCount", 1),
@@ -89,6 +108,8 @@ impl World {
                 ],
                 _ => Vec::new(),
             };
+            let level = self.metadata_level.unwrap_or_default() as usize;
+            beans.push(("server:type=MetadataLoader,name=CurrentMetadataVersion", level));
             let values: Value =
                 beans.into_iter().map(|(bean, value)| (format!("kafka.{bean}"), json!({ "Value": value }))).collect();
             let output = if words[0] == "jolokia" { json!({ "value": values }).to_string() } else { String::new() };

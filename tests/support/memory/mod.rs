@@ -1,23 +1,29 @@
 //! A cluster in memory for `cpgen apply`: an API server ([`server`], [`fields`]), controllers and a little of Kafka
-//! ([`controllers`]). Its clock never waits. `real::applying::model` runs histories here and on a real API server, and compares.
+//! ([`controllers`]). Somebody else can act in the middle of a run ([`interference`]). Its clock never waits.
+//! `real::applying::model` runs histories here and on a real API server, and compares.
 
 mod controllers;
 pub mod fields;
+mod interference;
 mod kafka;
 mod server;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Mutex, MutexGuard};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use cpgen::cluster::{Kubectl, ObjectRef};
-use cpgen::commands::{Failure, Host, Prepared};
+use cpgen::commands::{Failure, Host};
 use serde_json::Value;
 
+pub use interference::{Event, Moment};
 pub use kafka::Kafka;
 pub use server::Manager;
 
 pub const NAMESPACE: &str = "streaming";
+
+/// A command line that has been read.
+pub type Command = Arc<dyn Fn(&dyn Kubectl, &dyn Host) -> Result<u8, Failure> + Send + Sync>;
 
 /// Everything that outlives a run.
 #[derive(Clone, Default)]
@@ -40,6 +46,12 @@ pub struct World {
     pub log: &'static str,
     /// With it, the nodes answer what `cpgen status` asks.
     pub kafka: Option<Kafka>,
+    /// The level of `metadata.version`. The first node that starts sets it.
+    pub metadata_level: Option<u64>,
+    /// The user may not read these kinds, or use these subresources: `secret`, `pods/exec`, `pods/eviction`.
+    pub forbidden: &'static [&'static str],
+    /// These Secrets do not exist.
+    pub missing_secrets: &'static [&'static str],
     /// The writes at which runs have ended with [`End::AtNewWrite`].
     known_writes: BTreeSet<String>,
 }
@@ -68,6 +80,10 @@ pub struct Outcome {
     pub calls: usize,
     pub writes: usize,
     pub time: Duration,
+    /// Its calls and questions.
+    pub moments: Vec<Moment>,
+    /// The objects that it has deleted, without the Lease.
+    pub deleted: Vec<ObjectRef>,
 }
 
 #[derive(Default)]
@@ -81,6 +97,9 @@ struct State {
     writes: usize,
     applies: usize,
     time: Duration,
+    /// The name of this run in the Lease.
+    holder: String,
+    witness: interference::Witness,
 }
 
 /// The cluster and the machine of one run.
@@ -93,14 +112,15 @@ impl Memory {
 }
 
 impl World {
-    pub fn run(&mut self, command: &Prepared, end: End) -> Outcome {
-        self.run_with(|kubectl, host| command.run(kubectl, host), end)
+    pub fn run_with(&mut self, command: impl Fn(&dyn Kubectl, &dyn Host) -> Result<u8, Failure>, end: End) -> Outcome {
+        self.run_in(command, State { end, ..State::default() })
     }
 
-    pub fn run_with(&mut self, command: impl Fn(&dyn Kubectl, &dyn Host) -> Result<u8, Failure>, end: End) -> Outcome {
-        let memory = Memory(Mutex::new(State { world: std::mem::take(self), end, ..State::default() }));
+    fn run_in(&mut self, command: impl Fn(&dyn Kubectl, &dyn Host) -> Result<u8, Failure>, state: State) -> Outcome {
+        let holder = format!("run {}", self.versions);
+        let memory = Memory(Mutex::new(State { holder, world: std::mem::take(self), ..state }));
         let result = command(&memory, &memory);
-        let State { world, is_dead, mut said, calls, writes, time, .. } = memory.0.into_inner().unwrap();
+        let State { world, is_dead, mut said, calls, writes, time, witness, .. } = memory.0.into_inner().unwrap();
         *self = world;
         let code = result.unwrap_or_else(|failure| {
             said.push_str(&match &failure {
@@ -110,7 +130,15 @@ impl World {
             });
             failure.exit_code()
         });
-        Outcome { code: (!is_dead).then_some(code), said, calls, writes, time }
+        Outcome {
+            code: (!is_dead).then_some(code),
+            said,
+            calls,
+            writes,
+            time,
+            moments: witness.moments,
+            deleted: witness.deleted,
+        }
     }
 
     pub fn get(&self, name: &str) -> Option<&Value> {
@@ -134,12 +162,15 @@ impl Host for Memory {
     }
 
     fn unix_time(&self) -> i64 {
-        1_800_000_000
+        let state = self.state();
+        1_800_000_000 + (state.time + state.witness.slept).as_secs() as i64
     }
 
     /// The controllers stand still, so that the next run finds the cluster as the killed one has left it.
     fn sleep(&self, time: Duration) {
-        self.state().time += time;
+        let mut state = self.state();
+        state.time += time;
+        state.witness.end_look();
     }
 
     fn is_interrupted(&self) -> bool {
@@ -148,7 +179,7 @@ impl Host for Memory {
     }
 
     fn holder(&self) -> String {
-        format!("run {}", self.state().world.versions)
+        self.state().holder.clone()
     }
 
     fn print(&self, text: &str) {
@@ -159,8 +190,13 @@ impl Host for Memory {
         false
     }
 
+    /// The user agrees to everything, after a while.
     fn answer(&self) -> Option<String> {
-        None
+        let mut state = self.state();
+        state.begin(Moment::Question);
+        state.world.settle();
+        state.witness.end_look();
+        Some("y".to_owned())
     }
 }
 

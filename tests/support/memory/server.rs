@@ -10,7 +10,7 @@ use cpgen::cluster::{
 use serde_json::{Value, json};
 
 use super::fields::{self, Path};
-use super::{End, Memory, NAMESPACE, State, World, checksum, label, text};
+use super::{End, Memory, Moment, NAMESPACE, State, World, checksum, label, text};
 
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
@@ -36,6 +36,12 @@ impl World {
             self.store(object);
         }
         self.violations = violations;
+    }
+
+    /// Like [`World::apply_all`], but it goes on after a refusal, as kubectl and a sync do.
+    pub fn apply_what_is_valid(&mut self, manifests: &[Value], manager: Manager) {
+        let valid = manifests.iter().filter(|manifest| self.applied(manifest, manager).is_ok());
+        self.apply_all(&Vec::from_iter(valid.cloned()), manager);
     }
 
     /// Returns the object after an apply, or why the API server refuses it.
@@ -153,6 +159,13 @@ impl State {
         if self.is_dead { Err(Error::new(ErrorKind::NoKubectl, "killed")) } else { Ok(()) }
     }
 
+    fn allow(&self, what: &str) -> Result<()> {
+        match self.world.forbidden.contains(&what) {
+            true => Err(Error::new(ErrorKind::Forbidden, format!("you may not use {what}"))),
+            false => Ok(()),
+        }
+    }
+
     /// Changes one object, or deletes it, and kills the run if it is time.
     fn write(&mut self, name: &ObjectRef, object: Option<Value>, cascade: Cascade) -> Result<()> {
         self.check()?;
@@ -161,6 +174,7 @@ impl State {
         // After the record that ends a plan, the same command would be a new run.
         let is_last = object.as_ref().is_some_and(|object| object["data"]["stage"] == "")
             && self.world.objects.get(name).is_some_and(|record| record["data"]["stage"] != "");
+        self.judge_write(name, object.as_ref(), cascade);
         let has_changed = match object {
             Some(object) => self.world.store(object),
             None => self.world.remove(name, cascade),
@@ -172,36 +186,38 @@ impl State {
                 self.end == End::AtNewWrite && !is_last && self.world.known_writes.insert(write) || self.has_new_write;
             self.is_dead =
                 self.has_new_write && name.kind == "statefulset" || self.end == End::AfterWrites(self.writes);
-            // The Job by which Argo CD sees a plan is no part of the platform.
-            if !self.world.objects.keys().any(|name| name.kind == "lease") && !name.name.ends_with("-runner-plan") {
-                self.world.violations.push(format!("{name} has changed without the lock"));
-            }
         }
         Ok(())
     }
 }
 
 impl Memory {
-    fn call<T>(&self, answer: impl FnOnce(&mut State) -> Result<T>) -> Result<T> {
+    fn call<T>(&self, moment: Moment, answer: impl FnOnce(&mut State) -> Result<T>) -> Result<T> {
         let mut state = self.state();
         state.calls += 1;
-        let result = state.check().and_then(|()| answer(&mut state));
+        let result = state.check().and_then(|()| state.disturbed(moment, answer));
         state.is_dead |= state.has_new_write;
         result
+    }
+
+    fn read<T>(&self, what: &str, answer: impl FnOnce(&mut State) -> Result<T>) -> Result<T> {
+        self.call(Moment::Read, |state| state.allow(what).and_then(|()| answer(state)))
     }
 }
 
 impl Kubectl for Memory {
     fn server(&self) -> Result<Server> {
-        self.call(|_| Ok(Server { context: Some("memory".to_owned()), version: "v1.34.0".to_owned(), minor: Some(34) }))
+        self.read("", |_| {
+            Ok(Server { context: Some("memory".to_owned()), version: "v1.34.0".to_owned(), minor: Some(34) })
+        })
     }
 
     fn url(&self) -> Result<Option<String>> {
-        self.call(|_| Ok(Some("https://memory.test:443".to_owned())))
+        self.read("", |_| Ok(Some("https://memory.test:443".to_owned())))
     }
 
     fn default_namespace(&self) -> Result<String> {
-        self.call(|_| Ok(NAMESPACE.to_owned()))
+        self.read("", |_| Ok(NAMESPACE.to_owned()))
     }
 
     fn served<'k>(&self, kinds: &[&'k str]) -> Result<Vec<&'k str>> {
@@ -212,36 +228,53 @@ impl Kubectl for Memory {
         let has_label = |object: &Value, (key, wanted): &(String, Option<String>)| {
             wanted.as_ref().map_or(!label(object, key).is_empty(), |wanted| label(object, key) == wanted)
         };
-        self.call(|state| {
-            let of_kinds = state.world.objects.iter().filter(|(name, _)| query.kinds.contains(&name.resource()));
+        let is_history = query.labels.iter().any(|(key, _)| key == "cpgen.dev/history");
+        self.call(if is_history { Moment::Bookkeeping } else { Moment::Read }, |state| {
+            let refused = query.kinds.iter().filter_map(|kind| Some((kind.clone(), state.allow(kind).err()?)));
+            let mut listing = Listing { objects: Vec::new(), unread: refused.collect() };
+            let is_listed = |kind: String| query.kinds.contains(&kind) && !listing.unread.contains_key(&kind);
+            let of_kinds = state.world.objects.iter().filter(|(name, _)| is_listed(name.resource()));
             let found = of_kinds.filter(|(_, object)| query.labels.iter().all(|wanted| has_label(object, wanted)));
-            Ok(Listing { objects: found.map(|(_, object)| object.clone()).collect(), ..Listing::default() })
+            listing.objects = state.witness.see(found.map(|(_, object)| object.clone()).collect());
+            Ok(listing)
         })
     }
 
     fn get(&self, _: &str, names: &[ObjectRef]) -> Result<Vec<Value>> {
-        self.call(|state| Ok(names.iter().filter_map(|name| state.world.objects.get(name).cloned()).collect()))
+        if names.is_empty() {
+            return Ok(Vec::new());
+        }
+        self.call(Moment::of(names, Moment::Read), |state| {
+            names.iter().try_for_each(|name| state.allow(&name.kind))?;
+            Ok(state.witness.see(names.iter().filter_map(|name| state.world.objects.get(name).cloned()).collect()))
+        })
     }
 
-    /// Every Secret exists, with the keys that the platforms of the tests read.
-    fn outlines(&self, _: &str, _: &str, names: &[&str]) -> Result<Vec<Outline>> {
+    /// Every Secret exists, with the keys that the platforms of the tests read, unless it is among the missing ones.
+    fn outlines(&self, _: &str, kind: &str, names: &[&str]) -> Result<Vec<Outline>> {
         let keys = ["client", "controller", "internal"].map(str::to_owned);
         let outline = |name: &str, object: &Value| {
             let owners = object["metadata"]["ownerReferences"].as_array().into_iter().flatten();
             let owners = owners.map(|owner| text(owner, "/uid").to_owned()).collect();
-            Outline { name: name.to_owned(), keys: keys.clone().into(), owners, is_default: true }
+            let own = ["data", "binaryData"].into_iter().filter_map(|part| object[part].as_object()).flatten();
+            let keys = keys.iter().chain(own.map(|(key, _)| key)).cloned().collect();
+            Outline { name: name.to_owned(), keys, owners, is_default: true }
         };
-        self.call(|state| {
-            let stored = state.world.of_kind("Secret").map(|secret| outline(text(secret, "/metadata/name"), secret));
-            Ok(stored
-                .chain(names.iter().chain(&["standard", "fast"]).map(|name| outline(name, &Value::Null)))
-                .collect())
+        self.read(&kind.to_lowercase(), |state| {
+            let stored = state.world.of_kind(if kind == "ConfigMap" { kind } else { "Secret" });
+            let stored = stored.map(|object| outline(text(object, "/metadata/name"), object));
+            let exists = |name: &&&str| kind != "ConfigMap" && !state.world.missing_secrets.contains(name);
+            let assumed = names.iter().chain(&["standard", "fast"]).filter(exists);
+            Ok(stored.chain(assumed.map(|name| outline(name, &Value::Null))).collect())
         })
     }
 
     fn apply(&self, _: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
         let manager = if mode.is_server_side { Manager::ServerSide(mode.manager()) } else { Manager::ClientSide };
-        self.call(|state| {
+        if objects.is_empty() {
+            return Ok(());
+        }
+        self.call(Moment::of_manifests(objects, mode.is_dry_run), |state| {
             let mut result = Ok(());
             for manifest in objects {
                 match state.world.applied(manifest, manager) {
@@ -250,14 +283,14 @@ impl Kubectl for Memory {
                     Err(refusal) => result = Err(refusal),
                 }
             }
-            state.applies += usize::from(!mode.is_dry_run && !objects.is_empty());
+            state.applies += usize::from(!mode.is_dry_run);
             state.is_dead |= state.end == End::AfterApplies(state.applies);
             result
         })
     }
 
     fn create(&self, _: &str, objects: &[&Value], is_dry_run: bool) -> Result<()> {
-        self.call(|state| {
+        self.call(Moment::of_manifests(objects, is_dry_run), |state| {
             objects.iter().try_for_each(|object| {
                 let name = ObjectRef::of(object);
                 state.world.validate(&Value::Null, object)?;
@@ -271,7 +304,7 @@ impl Kubectl for Memory {
     }
 
     fn patch(&self, _: &str, name: &ObjectRef, patch: &Patch) -> Result<()> {
-        self.call(|state| {
+        self.call(Moment::of([name], Moment::Write), |state| {
             let Some(mut object) = state.world.objects.get(name).cloned() else {
                 return error(ErrorKind::NotFound, name, "is gone");
             };
@@ -293,15 +326,19 @@ impl Kubectl for Memory {
     }
 
     fn delete(&self, _: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
-        self.call(|state| names.iter().try_for_each(|name| state.write(name, None, cascade)))
+        if names.is_empty() {
+            return Ok(());
+        }
+        let delete = |state: &mut State| names.iter().try_for_each(|name| state.write(name, None, cascade));
+        self.call(Moment::of(names, Moment::Write), delete)
     }
 
     fn logs(&self, _: &Logs) -> Result<String> {
-        self.call(|state| Ok(state.world.log.to_owned()))
+        self.read("pods/log", |state| Ok(state.world.log.to_owned()))
     }
 
     fn exec(&self, request: &Exec) -> Result<String> {
-        self.call(|state| {
+        self.read("pods/exec", |state| {
             state.world.survey(request.arguments).ok_or(Error::new(ErrorKind::Unavailable, "no process runs here"))
         })
     }
@@ -311,6 +348,7 @@ impl Kubectl for Memory {
         let mut state = self.state();
         let second = state.time.as_secs();
         state.time += longest;
+        state.witness.end_look();
         !state.is_dead && state.time.as_secs() > second && state.world.step()
     }
 }

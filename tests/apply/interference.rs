@@ -1,0 +1,225 @@
+//! At each question and before each call of a command, one other thing happens. The oracles are the sentences of
+//! `docs/concepts/changes.md`:
+//!
+//! - The command stops, or it ends as the undisturbed run does, with the same deletions.
+//! - It deletes no UID that it has not seen, and no Secret or PVC. After a question, it deletes none that was not shown.
+//! - It stops no broker with partitions and no pod with a PVC that is being deleted, starts no version that cannot read the
+//!   metadata, and changes nothing without the lock. The cluster in memory judges these.
+//! - After a stop, its advice leads to a healthy platform.
+//!
+//! `CPGEN_INTERFERENCE=1 cargo test interference` tries every event at every moment, and `=N` every Nth of these.
+
+use std::collections::BTreeSet;
+
+use cpgen::cluster::ObjectRef;
+use serde_json::{Value, json};
+
+use super::lab::{Lab, platform_objects, recommended, wanted};
+use crate::support::memory::{End, Event, Kafka, Moment, Outcome, World};
+use crate::support::platform::merged;
+
+/// Each event meets every question, and one in so many other moments.
+const STRIDE: usize = 23;
+
+/// What a command is for.
+enum Goal {
+    /// The cluster has what these values render.
+    Values(&'static str),
+    /// All brokers are new.
+    Restart,
+    Uninstall,
+}
+
+struct Trial {
+    lab: Lab,
+    start: World,
+    line: &'static str,
+    goal: Goal,
+}
+
+impl Trial {
+    /// Installs `old`. The values `other`, which somebody else applies, are `old` with another component.
+    fn new(old: Value, new: Value, line: &'static str, goal: Goal) -> Trial {
+        let other =
+            merged(&old, &json!({ "schemaRegistry": { "enabled": true }, "kafka": { "env": { "OTHER": "1" } } }));
+        let lab = Lab::new(&[("old", old), ("new", new), ("other", other)]);
+        let mut start = World::default();
+        start.kafka = Some(Kafka::default());
+        lab.ends(&mut start, "-f old.yaml", 0, &["complete"]);
+        Trial { lab, start, line, goal }
+    }
+
+    fn after(mut self, line: &str) -> Trial {
+        self.lab.ends(&mut self.start, line, 0, &["complete"]);
+        self
+    }
+
+    fn check(&self) {
+        let (command, mut end) = (self.lab.command(self.line), self.start.clone());
+        let calm = end.run_with(&*command, End::Never);
+        assert_eq!((calm.code, self.unreached(&end), &end.violations), (Some(0), None, &Vec::new()), "{}", calm.said);
+        assert!(calm.moments.contains(&Moment::Question), "{}", calm.said);
+        let brokers = "statefulset.apps/orders-kafka".parse().unwrap();
+        let events = [
+            ("scale", Event::Scale),
+            (
+                "recreate",
+                Event::Recreate(Vec::from_iter(BTreeSet::from_iter(calm.deleted.iter().cloned().chain([brokers])))),
+            ),
+            ("delete a PVC", Event::DeletePvc),
+            ("other values", Event::Apply(self.lab.manifests("other").to_vec())),
+            ("raise the metadata version", Event::RaiseMetadata),
+            ("lose the Lease", Event::LoseLease),
+            ("second cpgen", Event::SecondRun(self.lab.command("-f other.yaml --yes"))),
+            ("fail before", Event::FailBefore),
+            ("fail after", Event::FailAfter),
+        ];
+        let stride = std::env::var("CPGEN_INTERFERENCE").map_or(STRIDE, |stride| stride.parse().unwrap());
+        let (mut runs, mut faults) = (0, Vec::new());
+        for (moment, kind) in calm.moments.iter().enumerate() {
+            for (number, (name, event)) in events.iter().enumerate() {
+                if *kind == Moment::Question || (moment * 5 + number * 7) % stride == 0 {
+                    let mut world = self.start.clone();
+                    let outcome = world.run_disturbed(&command, moment, event.clone());
+                    runs += 1;
+                    if let Some(fault) = self.fault(&calm, &outcome, moment, event, world) {
+                        faults.push((
+                            format!("{name} at {kind:?} {moment}: {}", fault.lines().next().unwrap()),
+                            fault,
+                            outcome.said,
+                        ));
+                    }
+                }
+            }
+        }
+        println!("{}: {} of {runs} runs are faulty", self.line, faults.len());
+        if let Some((_, fault, said)) = faults.first() {
+            let all = Vec::from_iter(faults.iter().map(|(line, ..)| line.as_str())).join("\n");
+            panic!("{all}\n\nthe first run:\n{said}\n{fault:.3000}");
+        }
+    }
+
+    /// Says why the cluster is not as the command should leave it.
+    fn unreached(&self, world: &World) -> Option<String> {
+        let is_old =
+            |pod: &&Value| self.start.of_kind("Pod").any(|old| old["metadata"]["uid"] == pod["metadata"]["uid"]);
+        let is_broker = |pod: &&Value| pod["metadata"]["labels"]["app.kubernetes.io/name"] == "kafka";
+        match self.goal {
+            Goal::Values(name) => self.lab.incomplete(world, name),
+            Goal::Restart => {
+                world.of_kind("Pod").filter(is_broker).find(is_old).map(|pod| format!("{} is old", ObjectRef::of(pod)))
+            }
+            Goal::Uninstall => platform_objects(world).next().map(|name| format!("{name} is left")),
+        }
+    }
+
+    fn fault(&self, calm: &Outcome, run: &Outcome, moment: usize, event: &Event, mut world: World) -> Option<String> {
+        if let Some(violation) = world.violations.first() {
+            return Some(violation.clone());
+        }
+        if let Some(name) = run.deleted.iter().find(|name| ["secret", "persistentvolumeclaim"].contains(&&*name.kind)) {
+            return Some(format!("{name} is deleted"));
+        }
+        let (before, after) = run.moments.split_at(moment.min(run.moments.len()));
+        let is_last_question = after.first() == Some(&Moment::Question) && !after[1..].contains(&Moment::Question);
+        let was_shown = |name: &&ObjectRef| name.kind != "job" && self.start.objects.contains_key(name);
+        let is_recreated = is_last_question && matches!(event, Event::Recreate(_)) && !before.contains(&Moment::Write);
+        if let Some(name) = run.deleted.iter().find(was_shown).filter(|_| is_recreated && calm.said.contains("prune: "))
+        {
+            return Some(format!("{name} is deleted, although another one was shown"));
+        }
+        if run.code != Some(0) {
+            return self.dead_end(&mut world, run);
+        }
+        // What comes before the question is part of what the user agrees to. What comes after the last look is a later change.
+        let is_in_the_middle = before.contains(&Moment::Question) || after.first() == Some(&Moment::Question);
+        if !after.iter().any(|moment| *moment != Moment::Bookkeeping) {
+            return None;
+        }
+        if let Some(fault) = self.unreached(&world) {
+            return Some(format!("it says complete, but {fault}"));
+        }
+        // Somebody else may have removed an object first, or restarted a pod.
+        let [expected, found] = [calm, run].map(|outcome| {
+            let mut names = outcome.deleted.clone();
+            names.sort();
+            names
+        });
+        let may_be_fewer = matches!(event, Event::Apply(_) | Event::SecondRun(_) | Event::Recreate(_));
+        let count = |names: &[ObjectRef], name: &ObjectRef| names.iter().filter(|other| *other == name).count();
+        let is_same =
+            found == expected || may_be_fewer && found.iter().all(|name| count(&found, name) <= count(&expected, name));
+        (is_in_the_middle && !is_same).then(|| format!("it deletes {found:?}, and not {expected:?}"))
+    }
+
+    /// Follows the advice of a run that has stopped. Says what is wrong if that leads to no healthy platform.
+    fn dead_end(&self, world: &mut World, stopped: &Outcome) -> Option<String> {
+        let (mut line, mut said, mut story) = (self.line.to_owned(), stopped.said.clone(), String::new());
+        for _ in 0..6 {
+            let last = said.lines().last().unwrap_or_default();
+            line = match (wanted(&said), recommended(last).first()) {
+                (Some(names), _) => format!("{line} --accept {names}"),
+                (None, Some(command)) => (*command).to_owned(),
+                (None, None) if last.contains("same command") || last.contains("try again") => line,
+                (None, None) if last.contains("there is no platform") && self.unreached(world).is_none() => {
+                    return None;
+                }
+                (None, None) => return Some(format!("no advice in `{last}`\n{story}")),
+            };
+            world.settle();
+            let outcome = world.run_with(&*self.lab.command(&format!("{line} --yes")), End::Never);
+            story.push_str(&format!("$ {line}\n{}", outcome.said));
+            said = outcome.said;
+            if outcome.code == Some(0) {
+                let is_down = |set: &&Value| set["status"]["readyReplicas"] != set["spec"]["replicas"];
+                let is_unfinished =
+                    world.get("configmap/orders-apply").is_some_and(|record| record["data"]["stage"] != "");
+                let is_healthy = world.of_kind("StatefulSet").find(is_down).is_none() && !is_unfinished;
+                return (!is_healthy).then(|| format!("the advice leads to no healthy platform\n{story}"));
+            }
+        }
+        Some(format!("the advice does not lead on\n{story}"))
+    }
+}
+
+fn upgrade(line: &'static str, goal: &'static str) -> Trial {
+    let old = json!({ "platform": { "version": "7.9.2", "metadata": "kraft" } });
+    Trial::new(old, json!({}), line, Goal::Values(goal))
+}
+
+#[test]
+fn a_change_that_restarts_and_prunes() {
+    let new = json!({ "kafka": { "podAnnotations": { "a": "b" } } });
+    Trial::new(json!({ "restProxy": { "enabled": true } }), new, "-f new.yaml", Goal::Values("new")).check();
+}
+
+#[test]
+fn fewer_brokers() {
+    Trial::new(json!({ "kafka": { "replicas": 4 } }), json!({}), "-f new.yaml", Goal::Values("new")).check();
+}
+
+#[test]
+fn another_disk() {
+    let new = json!({ "kafka": { "storage": { "disk1": {} } } });
+    Trial::new(json!({}), new, "-f new.yaml", Goal::Values("new")).check();
+}
+
+#[test]
+fn the_rollback_of_an_upgrade() {
+    upgrade("-f new.yaml --rollback", "old").after("-f new.yaml").check();
+}
+
+#[test]
+fn a_rollback_to_the_revision_before_an_upgrade() {
+    upgrade("rollback 1", "old").after("-f new.yaml").check();
+}
+
+#[test]
+fn a_restart() {
+    Trial::new(json!({}), json!({}), "restart kafka", Goal::Restart).check();
+}
+
+#[test]
+fn an_uninstall() {
+    Trial::new(json!({ "restProxy": { "enabled": true } }), json!({}), "uninstall orders", Goal::Uninstall).check();
+}

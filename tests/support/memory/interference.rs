@@ -1,0 +1,213 @@
+//! Lets one other thing happen in the middle of a run, and judges what the run does to the cluster.
+//!
+//! No program can look and write in one instant. So a write is excused if the event has come during the reads just before it,
+//! with no question, wait or other write in between. A deletion is never excused, because it can name a UID.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use cpgen::cluster::{Cascade, Error, ErrorKind, ObjectRef, Result};
+use serde_json::Value;
+
+use super::kafka::newest_level;
+use super::{Command, End, Manager, Outcome, State, World, text};
+
+/// A point in a run at which something else can happen.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Moment {
+    Question,
+    Read,
+    Write,
+    /// A call about the lock, the record or the history.
+    Bookkeeping,
+}
+
+#[derive(Clone)]
+pub enum Event {
+    /// `kubectl scale` adds two brokers.
+    Scale,
+    /// Those of the objects that exist are deleted, and made again with other UIDs.
+    Recreate(Vec<ObjectRef>),
+    /// `kubectl delete pvc --wait=false` for the disk of a broker.
+    DeletePvc,
+    /// `kubectl apply`.
+    Apply(Vec<Value>),
+    RaiseMetadata,
+    /// Somebody deletes the Lease, and another run makes its own.
+    LoseLease,
+    /// The laptop sleeps, and this command runs elsewhere. Only the wall clock goes on.
+    SecondRun(Command),
+    /// The call fails without an effect.
+    FailBefore,
+    /// The call has its effect, and its answer is lost.
+    FailAfter,
+}
+
+/// What a run has seen and done.
+#[derive(Default)]
+pub(super) struct Witness {
+    pub moments: Vec<Moment>,
+    pub deleted: Vec<ObjectRef>,
+    pub slept: Duration,
+    /// The number of a moment, and what happens then.
+    event: Option<(usize, Event)>,
+    /// The UIDs of the objects that the run has read or made.
+    seen: BTreeSet<String>,
+    /// True while the event may have come after the run's last look.
+    is_excused: bool,
+    /// True after a [`Event::LoseLease`], which nothing shows until the next call about the Lease.
+    is_robbed: bool,
+}
+
+fn is_bookkeeping(name: &ObjectRef) -> bool {
+    name.name.ends_with("-apply") || name.name.contains("-revision-")
+}
+
+impl Moment {
+    /// Returns `usual`, unless the call is only about what cpgen keeps for itself.
+    pub(super) fn of<'n>(names: impl IntoIterator<Item = &'n ObjectRef>, usual: Moment) -> Moment {
+        if names.into_iter().all(is_bookkeeping) { Moment::Bookkeeping } else { usual }
+    }
+
+    pub(super) fn of_manifests(objects: &[&Value], is_dry_run: bool) -> Moment {
+        let names: Vec<ObjectRef> = objects.iter().map(|object| ObjectRef::of(object)).collect();
+        Moment::of(&names, if is_dry_run { Moment::Read } else { Moment::Write })
+    }
+}
+
+impl Witness {
+    pub fn see(&mut self, objects: Vec<Value>) -> Vec<Value> {
+        self.seen.extend(objects.iter().map(|object| text(object, "/metadata/uid").to_owned()));
+        objects
+    }
+
+    /// From now on, the run could have seen what has happened so far.
+    pub fn end_look(&mut self) {
+        self.is_excused = false;
+    }
+}
+
+impl World {
+    /// Runs a command, and lets `event` happen at the moment with this number.
+    pub fn run_disturbed(&mut self, command: &Command, moment: usize, event: Event) -> Outcome {
+        let witness = Witness { event: Some((moment, event)), ..Witness::default() };
+        self.run_in(&**command, State { witness, ..State::default() })
+    }
+
+    /// Changes an object as somebody else would. Nothing that they do counts as a violation.
+    pub fn edit(&mut self, name: &str, edit: impl FnOnce(&mut Value)) {
+        let (Some(mut object), violations) = (self.get(name).cloned(), self.violations.clone()) else { return };
+        edit(&mut object);
+        self.store(object);
+        self.violations = violations;
+    }
+
+    pub fn delete_pvc(&mut self, name: &str) {
+        let delete = |pvc: &mut Value| pvc["metadata"]["deletionTimestamp"] = "2027-01-15T08:00:00Z".into();
+        self.edit(&format!("persistentvolumeclaim/{name}"), delete);
+    }
+}
+
+impl State {
+    /// Notes a moment, and lets the event happen if it is due. Returns the event.
+    pub(super) fn begin(&mut self, moment: Moment) -> Option<Event> {
+        let number = self.witness.moments.len();
+        self.witness.moments.push(moment);
+        let (_, event) = self.witness.event.take_if(|(due, _)| *due == number)?;
+        let world = &mut self.world;
+        match &event {
+            Event::Scale => world.edit("statefulset.apps/orders-kafka", |set| {
+                set["spec"]["replicas"] = (set["spec"]["replicas"].as_u64().unwrap() + 2).into();
+            }),
+            Event::Recreate(names) => {
+                for name in names {
+                    let Some(object) = world.objects.get_mut(name) else { continue };
+                    let (old, new) = (object["metadata"]["uid"].take(), format!("recreated-{name}"));
+                    object["metadata"]["uid"] = new.clone().into();
+                    // The new StatefulSet adopts the pods.
+                    let owners =
+                        world.objects.values_mut().filter_map(|pod| pod.pointer_mut("/metadata/ownerReferences/0/uid"));
+                    owners.filter(|owner| **owner == old).for_each(|owner| *owner = new.clone().into());
+                }
+            }
+            Event::DeletePvc => world.delete_pvc("disk0-orders-kafka-1"),
+            Event::Apply(manifests) => world.apply_what_is_valid(manifests, Manager::ClientSide),
+            Event::RaiseMetadata => world.raise_metadata(),
+            Event::LoseLease => {
+                let steal = |lease: &mut Value| lease["spec"]["holderIdentity"] = "somebody else".into();
+                world.edit("lease.coordination.k8s.io/orders-apply", steal);
+                self.witness.is_robbed = true;
+            }
+            Event::SecondRun(command) => {
+                self.witness.slept = world.run_with(&**command, End::Never).time + Duration::from_secs(60);
+            }
+            Event::FailBefore | Event::FailAfter => {}
+        }
+        self.witness.is_excused = true;
+        Some(event)
+    }
+
+    /// Answers a call, with the event that is due at it.
+    pub(super) fn disturbed<T>(&mut self, moment: Moment, answer: impl FnOnce(&mut State) -> Result<T>) -> Result<T> {
+        let lost = Err(Error::new(ErrorKind::Unavailable, "the connection is lost"));
+        let (known, writes) = (self.world.violations.len(), self.writes);
+        let result = match self.begin(moment) {
+            Some(Event::FailBefore) => lost,
+            Some(Event::FailAfter) => answer(self).and(lost),
+            _ => answer(self),
+        };
+        if self.witness.is_excused {
+            let new = self.world.violations.split_off(known);
+            self.world.violations.extend(new.into_iter().filter(|violation| violation.contains("UID")));
+        }
+        if moment == Moment::Write || self.writes > writes {
+            self.witness.end_look();
+        }
+        result
+    }
+
+    /// Notes what is wrong with a write that is about to happen. `new` is `None` for a deletion.
+    pub(super) fn judge_write(&mut self, name: &ObjectRef, new: Option<&Value>, cascade: Cascade) {
+        let (world, mut faults) = (&self.world, Vec::new());
+        let old = world.objects.get(name);
+        // The Job by which Argo CD sees a plan is no part of the platform.
+        if old == new || name.kind == "lease" || name.name.ends_with("-runner-plan") {
+            return;
+        }
+        let has_lock = world.of_kind("Lease").any(|lease| lease["spec"]["holderIdentity"] == *self.holder);
+        if !(has_lock || self.witness.is_robbed && is_bookkeeping(name)) {
+            faults.push(format!("{name} changes without the lock"));
+        }
+        if let (Some(old), None) = (old, new) {
+            self.witness.deleted.push(name.clone());
+            let uid = text(old, "/metadata/uid");
+            if uid.starts_with("recreated") && !self.witness.seen.contains(uid) {
+                faults.push(format!("{name} is deleted, although its UID was never seen"));
+            }
+        }
+        let stops_pods = match (old, new) {
+            (Some(old), Some(new)) => old["spec"]["template"] != new["spec"]["template"],
+            (Some(_), None) => cascade == Cascade::Background,
+            (None, _) => false,
+        };
+        let is_its_pod = |pod: &&Value| {
+            let (own, owner) = (text(pod, "/metadata/name"), text(pod, "/metadata/ownerReferences/0/name"));
+            name.name == if name.kind == "pod" { own } else { owner }
+        };
+        let pods = world.of_kind("Pod").filter(|_| stops_pods && ["pod", "statefulset"].contains(&&*name.kind));
+        let volumes = pods.filter(is_its_pod).flat_map(|pod| pod["spec"]["volumes"].as_array().into_iter().flatten());
+        for pvc in volumes.map(|volume| text(volume, "/persistentVolumeClaim/claimName")).filter(|pvc| !pvc.is_empty())
+        {
+            let claim = world.get(&format!("persistentvolumeclaim/{pvc}"));
+            if claim.is_some_and(|claim| !claim["metadata"]["deletionTimestamp"].is_null()) && !self.said.contains(pvc)
+            {
+                faults.push(format!("{name} stops a pod whose PVC is being deleted, and does not say so"));
+            }
+        }
+        let level = new.filter(|_| stops_pods).and_then(|set| newest_level(&set["spec"]["template"]));
+        if level.is_some() && level < world.metadata_level {
+            faults.push(format!("{name} gets a version that cannot read the metadata"));
+        }
+        self.world.violations.extend(faults);
+    }
+}
