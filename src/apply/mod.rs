@@ -1,65 +1,55 @@
-//! Carries out plans: observe, decide, execute.
+//! Changes running platforms: look, decide, execute.
 //!
-//! | part | modules | reaches the cluster |
+//! | folder | does | reaches the cluster |
 //! |---|---|---|
-//! | observe | [`session`] reads an `Observation`; [`inventory`] and [`fields`] say what in it is cpgen's | only `session` |
-//! | decide | [`start`] finds the values that run, [`route`] the legs of a plan that remain, [`preflight`] the objections to a leg, and [`steps`] its steps | no |
-//! | execute | [`execute`] runs steps, and [`wait`] waits for their results | yes |
+//! | [`look`] | reads a snapshot and the facts for the checks, and says which objects are cpgen's | reads |
+//! | [`store`] | keeps the lock, the record and the revisions, and knows the values that run | reads and writes these |
+//! | [`decide`] | turns a [`Goal`] and a snapshot into a course, and each task of that into objections and steps | no |
+//! | [`execute`] | runs steps, and waits for their results | writes |
 //!
-//! [`task`] has the commands that need no values: [`rollback`], [`restart`] and [`uninstall`]. [`revisions`] writes the history.
-//!
-//! [`run`] is the loop over these, and has the invariants. The cluster is a [`crate::cluster::Kubectl`] and the machine a
-//! [`Host`], so that the tests run whole histories in memory.
+//! [`run`] is the loop over these, and has the invariants. `apply`, `rollback`, `restart`, `uninstall` and the GitOps [`runner`]
+//! differ only in their goal. The cluster is a [`crate::cluster::Kubectl`] and the machine a [`Host`], so that the tests run whole
+//! histories in memory.
 
-mod binding;
+mod approval;
 mod console;
+pub(crate) mod decide;
 mod execute;
-mod fields;
 mod host;
-mod inventory;
-mod lease;
-mod live;
-mod packing;
-mod preflight;
-mod record;
-mod removal;
-mod requirements;
-mod restart;
-mod revisions;
-pub(crate) mod risks;
-mod rollback;
-mod route;
+mod look;
 mod run;
 pub(crate) mod runner;
 mod session;
-mod start;
-mod steps;
-mod task;
-mod uninstall;
-mod wait;
-mod wish;
+mod store;
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 
-use kube_verdict::source::Findings;
+use kube_verdict::source::{Findings, Severity};
 
+use crate::cluster::Aim;
 use crate::manifest::Object;
-use crate::plan::Saved;
 use crate::plan::format::Plan;
+use crate::plan::{Saved, Written};
 
+pub(crate) use decide::Goal;
 pub use host::Host;
 pub(crate) use host::System;
-pub(crate) use live::{LiveValues, live_values, revision_values};
-pub(crate) use session::KINDS;
-pub(crate) use task::{Task, locate, perform};
-pub(crate) use wish::{Wish, apply};
+pub(crate) use look::{KINDS, locate};
+pub(crate) use run::run;
+pub(crate) use session::Context;
+pub(crate) use store::live::{LiveValues, live_values, revision_values};
 
-/// The flags of `cpgen apply`.
+/// The flags of a command that changes a platform.
 #[derive(Clone)]
 pub(crate) struct Options {
-    /// The command line that runs the same plan again, without flags that set values.
+    /// The command line that runs the same plan again. It lacks the flags of the connection, which differ between people.
     pub command: String,
+    /// True if that command takes `--rollback`.
+    pub has_undo: bool,
+    /// What the commands in advice have to repeat.
+    pub aim: Aim,
     /// The namespace of objects that name none.
     pub namespace: Option<String>,
     pub is_confirmed: bool,
@@ -84,9 +74,12 @@ impl Options {
 }
 
 /// Why a run has ended early. The same command continues after any of them.
+#[derive(Clone)]
 pub(crate) enum Error {
     /// Something is unsafe, unconfirmed or stuck.
     Stopped(String),
+    /// Another run has the lock.
+    Busy(String),
     /// The user has pressed Ctrl-C. The text says what goes on in the cluster.
     Interrupted(String),
     /// The command line does not fit.
@@ -95,6 +88,32 @@ pub(crate) enum Error {
     Findings(Findings),
     /// kubectl is missing, or has failed.
     Kubectl(crate::cluster::Error),
+}
+
+impl Error {
+    /// Returns the reason as one line, which `cpgen status` can show.
+    fn line(&self) -> String {
+        match self {
+            Error::Stopped(reason) | Error::Busy(reason) | Error::Interrupted(reason) | Error::Usage(reason) => {
+                reason.clone()
+            }
+            Error::Findings(findings) => {
+                let errors = findings.clone().into_iter().filter(|finding| finding.severity == Severity::Error);
+                let lines = errors.map(|finding| format!("{}: {}; {}", finding.subject, finding.sentence, finding.fix));
+                lines.collect::<Vec<_>>().join(". ")
+            }
+            Error::Kubectl(error) => error.to_string(),
+        }
+    }
+
+    /// Lets the commands in its text go to the cluster of the run.
+    fn aimed(self, aim: &Aim) -> Error {
+        match self {
+            Error::Stopped(reason) => Error::Stopped(aim.text(&reason)),
+            Error::Usage(reason) => Error::Usage(aim.text(&reason)),
+            other => other,
+        }
+    }
 }
 
 impl From<Findings> for Error {
@@ -117,14 +136,27 @@ type Folders = BTreeMap<String, Vec<Object>>;
 /// A plan with its manifests.
 pub(crate) struct LoadedPlan {
     pub plan: Plan,
-    pub folders: Folders,
+    pub folders: Arc<Folders>,
     /// The values of the folders for which they are known.
     pub values: BTreeMap<String, Saved>,
+}
+
+impl From<Written> for LoadedPlan {
+    fn from(written: Written) -> LoadedPlan {
+        let values = written.folders.iter().map(|(name, folder)| (name.clone(), folder.side.save())).collect();
+        let folders = written.folders.into_iter().map(|(name, folder)| (name, folder.checked.objects().to_vec()));
+        LoadedPlan { plan: written.plan, folders: Arc::new(folders.collect()), values }
+    }
 }
 
 impl LoadedPlan {
     fn objects(&self, folder: &str) -> &[Object] {
         self.folders.get(folder).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the objects before the first stage.
+    fn start(&self) -> &[Object] {
+        self.objects(&self.plan.start)
     }
 
     /// Returns the objects after the last stage.

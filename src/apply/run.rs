@@ -1,236 +1,247 @@
-//! The loop that takes a cluster along a route.
+//! The loop that takes a platform to a goal.
 //!
-//! For each leg: observe the cluster, find the objections and the steps, show both, stop unless all objections are accepted, and
-//! execute the steps. Then the record says that the leg is complete.
+//! ```text
+//! look -> choose the course -> for each task: look -> decide -> show, and ask -> look again -> the same? -> execute its steps
+//! ```
 //!
 //! - A run changes nothing without the lock, and a dry run changes nothing at all.
-//! - A leg begins only when the one before is complete, and only after a fresh look at the cluster.
-//! - No point of no return passes, and no risk is taken, unless the user has accepted its name.
+//! - An approval covers what was shown. After a question, and before each step that deletes, stops or overwrites, the run looks
+//!   again. It stops if it would now do something that it has not shown.
+//! - No point of no return passes, and no risk is taken, unless the user has accepted it.
 //! - The record is written before the change that it describes, so a run can be killed at any moment.
-//! - "complete" means that all objects are applied, the others are pruned, and all rollouts and Jobs have been seen to end.
-//! - Nothing here asks Kafka for a permission. Only Jobs of stages do, so repairs and rollbacks work while it is down.
+//! - "complete" means that a last look has found all objects applied and the others pruned, after all rollouts and Jobs ended.
+//! - Kafka's silence refuses nothing. It is at most a risk, so repairs and rollbacks work while Kafka is down.
 
-use std::collections::BTreeSet;
+use super::approval::Approval;
+use super::decide::{self, Checks, Course, Decision, Ending, Goal, Inputs, Route, Standing, Step, Task, Way};
+use super::execute::{Executor, Gate};
+use super::look::{Snapshot, locate};
+use super::session::{Context, Session};
+use super::store::Store;
+use super::store::revisions::History;
+use super::{Error, Options, Result};
+use crate::observe::{self, history::Outcome};
 
-use kube_verdict::diff::{Fate, Status, report};
+/// Runs a command. `name` is that of the platform, for a goal without objects.
+pub(crate) fn run(context: Context, name: Option<&str>, goal: &Goal) -> Result<()> {
+    let Context { options, kubectl, .. } = context;
+    let of_goal = || {
+        let named = goal.objects().iter().find_map(|object| object.namespace());
+        let (platform, flags, namespace) = match goal.platform()? {
+            Some(platform) if named.is_some() || options.namespace.is_some() => {
+                return follow(context, platform, goal, &|| Ok(()));
+            }
+            Some(platform) => (platform.to_owned(), String::new(), kubectl.default_namespace()?),
+            None => {
+                let (namespace, platform) = locate(kubectl, options.namespace.as_deref(), name)?;
+                (platform.clone(), format!(" --name {platform}"), namespace)
+            }
+        };
+        // The command that continues the run must find the platform from any context.
+        let command = format!("{}{flags} -n {namespace}", options.command);
+        let options = &Options { namespace: Some(namespace), command, ..options.clone() };
+        follow(Context { options, ..context }, &platform, goal, &|| Ok(()))
+    };
+    of_goal().map_err(|error| error.aimed(&options.aim))
+}
 
-use super::inventory::{Inventory, carried, values_of};
-use super::preflight::{self, Situation};
-use super::record::{State, digest};
-use super::route::{Ending, Leg, Route};
-use super::session::Session;
-use super::steps::{self, Step};
-use super::{Error, Result, listed, shortened, start};
-use crate::change::risks::is_point_of_no_return;
-use crate::cluster::{Cascade, ObjectRef};
-use crate::manifest::Object;
-use crate::observe;
-use crate::observe::history::Outcome;
-use crate::plan::format::Stage;
-use crate::plan::{self, Request, of_id};
+/// Takes the lock, calls `when_locked`, and takes the platform to the goal.
+pub(super) fn follow(
+    context: Context,
+    platform: &str,
+    goal: &Goal,
+    when_locked: &dyn Fn() -> Result<()>,
+) -> Result<()> {
+    with_run(context, platform, goal, |run| run.session.locked(|| when_locked().and_then(|()| run.reach())))
+}
 
-const UNEVEN: &str =
-    "note: finished moves stay, so the brokers may be unbalanced; run `cpgen plan rebalance` to balance them";
+/// Looks without the lock. Returns true if the goal is left to the GitOps tool, and fails if the tool must not apply it.
+pub(super) fn is_left_to_tool(context: Context, platform: &str, goal: &Goal) -> Result<bool> {
+    with_run(context, platform, goal, |run| {
+        let (course, _) = run.choose()?;
+        let is_left = matches!(course.way, Way::LeftToTool);
+        if is_left { run.present(&course).map(|_| true) } else { Ok(false) }
+    })
+}
 
-impl Session<'_> {
-    pub(super) fn travel(&mut self, route: &Route) -> Result<()> {
-        self.take(route).inspect_err(|_| self.end_revision(Outcome::Stopped))
+fn with_run<T>(context: Context, platform: &str, goal: &Goal, work: impl FnOnce(&mut Run) -> Result<T>) -> Result<T> {
+    let session = &Session::connect(context, platform, goal.objects())?;
+    let approval = Approval::new(session.options, &session.console);
+    let mut run = Run { session, goal, approval, store: Store::new(session) };
+    // Not even the lock may go to the wrong cluster.
+    let result = run.check(&Checks::of_cluster(goal.objects())).and_then(|()| run.approval.settle());
+    // Ctrl-C also ends the kubectl that runs, so any error can be its result.
+    result.and_then(|()| work(&mut run)).map_err(|error| session.interruption().unwrap_or(error))
+}
+
+struct Run<'a> {
+    session: &'a Session<'a>,
+    goal: &'a Goal,
+    approval: Approval<'a>,
+    store: Store<'a>,
+}
+
+fn inputs<'i>(session: &'i Session, snapshot: &'i Snapshot) -> Inputs<'i> {
+    Inputs { options: session.options, rendering: session.rendering, snapshot }
+}
+
+fn changed(what: &str, options: &Options) -> Error {
+    let repeat = options.repeat();
+    Error::Stopped(format!("{what} has changed since this run showed its steps; {repeat} to review them again"))
+}
+
+impl Run<'_> {
+    fn reach(&mut self) -> Result<()> {
+        let Session { console, options, .. } = self.session;
+        loop {
+            let (course, snapshot) = self.choose()?;
+            let Some(route) = self.present(&course)? else { return Ok(()) };
+            let mut history = History::new(self.session, route.span(course.rollback_to));
+            self.carry_out(&course, route, snapshot, &mut history).inspect_err(|_| history.end(Outcome::Stopped))?;
+            let last_line = match &route.ending {
+                _ if options.is_dry_run && !route.tasks.is_empty() => "dry run: nothing has been changed",
+                Ending::Complete => "complete",
+                Ending::ChooseAgain => continue,
+                Ending::Stays(reason) if route.tasks.is_empty() => &format!("there is nothing to roll back: {reason}"),
+                Ending::Stays(reason) => reason,
+                Ending::Blocked(reason) | Ending::NoReturn(reason) => return Err(Error::Stopped(reason.clone())),
+            };
+            console.say(last_line);
+            return Ok(());
+        }
     }
 
-    fn take(&mut self, route: &Route) -> Result<()> {
-        if !route.introduction.is_empty() {
-            self.console.say(&route.introduction);
-        }
-        self.console.object(route.legs.iter().flat_map(|leg| preflight::planned(leg.edge)));
-        for number in 0..route.legs.len() {
-            self.cross(route, number)?;
-            if self.options.is_dry_run {
-                return self.conclude();
-            }
-        }
-        let has_moved =
-            |leg: &Leg| leg.is_rollback && leg.progress[0].as_ref().is_some_and(|progress| progress.has_moved);
-        if route.legs.iter().any(has_moved) {
-            self.console.say(UNEVEN);
-        }
-        if self.record.has_leftover_moves && !route.legs.is_empty() {
-            self.cancel_moves(&[])?;
-        }
-        match &route.ending {
-            Ending::Complete => self.conclude(),
-            Ending::Stays(reason) => {
-                let nothing = if route.legs.is_empty() { "there is nothing to roll back: " } else { "" };
-                self.console.say(format!("{nothing}{reason}"));
-                Ok(())
-            }
-            Ending::Blocked(reason) => Err(Error::Stopped(reason.clone())),
-        }
+    fn choose(&mut self) -> Result<(Course, Snapshot)> {
+        let stored = self.store.read(matches!(self.goal, Goal::Revision { .. }))?;
+        let needs = self.goal.needs();
+        let snapshot =
+            self.session.cluster.snapshot(&needs, stored.record.iter().flat_map(|record| &record.objects))?;
+        Ok((decide::choose(self.goal, &stored, inputs(self.session, &snapshot)), snapshot))
     }
 
-    pub(super) fn conclude(&self) -> Result<()> {
-        self.console.say(if self.options.is_dry_run { "dry run: nothing has been changed" } else { "complete" });
-        Ok(())
-    }
-
-    fn cross(&mut self, route: &Route, number: usize) -> Result<()> {
-        let (leg, is_first) = (&route.legs[number], number == 0);
-        if !leg.heading.is_empty() {
-            self.console.say(&leg.heading);
+    /// Shows a course, and returns its route. `None` if cpgen has nothing to do.
+    fn present<'c>(&mut self, course: &'c Course) -> Result<Option<&'c Route>> {
+        if course.shows_health {
+            self.show_health();
         }
-        let observation = self.observe(leg.wanted(), &preflight::needs(leg))?;
-        let inventory = Inventory::new(&observation, &self.terms, leg.wanted());
-        let situation = Situation::new(leg, &inventory);
-        let mut objections = preflight::objections(&situation, &self.record)?;
-        let names = objections.iter().map(|objection| objection.name.as_str()).chain(leg.no_return.map(Stage::name));
-        let passed =
-            Vec::from_iter(BTreeSet::from_iter(names.filter(|name| is_point_of_no_return(name)).map(str::to_owned)));
-        // A point of no return can also be accepted by its folder.
-        if let Some(stage) = leg.no_return.filter(|stage| self.console.is_accepted(&stage.edge.folder)) {
-            objections.retain(|objection| objection.name != stage.name());
+        self.approval.note(&course.notes);
+        let route = match &course.way {
+            Way::Follow(route) => Some(route),
+            Way::LeftToTool => None,
+            Way::Refusal(error) => return Err(error.clone()),
+        };
+        self.approval.acceptances = course.acceptances.clone();
+        self.approval.object(&course.objections);
+        self.check(&course.checks)?;
+        // The objections to the first task are still to come.
+        if route.is_none_or(|route| route.tasks.is_empty()) {
+            self.approval.settle()?;
         }
-        let steps = steps::steps(&situation, self.record.has_leftover_moves)?;
-        self.console.object(objections);
-        self.describe(&situation, is_first);
-        self.console.settle()?;
-        if self.options.is_dry_run {
-            let mut rehearsals = steps.iter().filter(|step| matches!(step, Step::Rehearse(..)));
-            return rehearsals.try_for_each(|step| self.execute(step, &inventory.mode));
-        }
-        if is_first && (situation.transition.diff.differs() || leg.is_staged) {
-            self.console.confirm("Go on?")?;
-        }
-        self.way_back = way_back(leg, self.options.is_runner);
-        let [before, after] = [inventory.carried(), carried(values_of(leg.wanted()))].map(digest);
-        for step in &steps {
-            match step {
-                Step::Remember(objects) => self.remember(objects)?,
-                Step::Begin(objects) => {
-                    self.begin_revision(route, inventory.own().next().is_none(), &passed)?;
-                    self.record.progress.clone_from(&leg.progress[0]);
-                    self.record.carried = [before.clone(), after.clone()].into();
-                    self.record.objects.clone_from(objects);
-                    self.terms.rendered.extend(objects.iter().cloned());
-                    self.terms.trusts_labels = false;
-                    // A run that resumes the leg may have reached its values already.
-                    if !leg.has_begun && !leg.is_rollback && (leg.values[0].is_some() || leg.progress[0].is_none()) {
-                        self.record.values = leg.values[0].cloned();
-                    }
-                    self.save()?;
-                }
-                Step::Arrive => {
-                    (self.record.values, self.record.carried) = (leg.values[1].cloned(), [after.clone()].into());
-                    self.save()?;
-                }
-                Step::CancelMoves(jobs) => self.cancel_moves(jobs)?,
-                _ => self.execute(step, &inventory.mode)?,
-            }
-        }
-        if number + 1 == route.legs.len() {
-            self.end_revision(Outcome::Complete);
-        }
-        self.record.progress.clone_from(&leg.progress[1]);
-        // The folders of older versions lack the values at their start.
-        let back_at_start =
-            leg.progress[1].as_ref().filter(|progress| leg.is_rollback && progress.state == State::Ended);
-        self.record.values = leg.values[1].or(back_at_start.and_then(|progress| progress.origin.as_ref())).cloned();
-        self.record.carried = [after].into();
-        if steps.iter().any(|step| matches!(step, Step::Prune(_))) {
-            self.record.objects = values_of(leg.wanted()).map(ObjectRef::of).collect();
-        }
-        self.save()?;
-        for claims in situation.transition.diff.claims.iter().filter(|claims| claims.fate == Fate::Orphaned) {
-            self.console.say(format!("  no pod uses these PVCs now, and they stay: {}", shortened(&claims.names)));
-        }
-        Ok(())
-    }
-
-    fn describe(&self, situation: &Situation, is_first: bool) {
-        let diff = &situation.transition.diff;
-        if self.options.is_dry_run {
-            self.console.say(report::text(diff).trim_end());
-        } else {
-            for (status, word) in [(Status::Added, "add"), (Status::Changed, "change"), (Status::Removed, "prune")] {
-                let outcomes = diff.outcomes.iter().filter(|outcome| outcome.status == status);
-                let names: Vec<ObjectRef> = outcomes.map(|outcome| of_id(&outcome.id)).collect();
-                // What is deleted is shown in full.
-                let shown = if status == Status::Removed && is_first { listed(&names) } else { shortened(&names) };
-                if !names.is_empty() {
-                    self.console.say(format!("  {word}: {shown}"));
-                }
-            }
-            for restart in &situation.leg.edge.restarts {
-                let verb = if restart.only_stops() { "shrink" } else { "restart" };
-                self.console.say(format!("  {verb} {}: {}", restart.workload, restart.course));
-            }
-        }
-        if is_first && !situation.inventory.strangers.is_empty() {
-            let strangers = shortened(&situation.inventory.strangers);
-            self.console.say(format!("  left alone, because cpgen has not applied them: {strangers}"));
-        }
+        Ok(route)
     }
 
     /// Shows what `cpgen status` would find. It stops nothing, because the run may be the repair.
-    pub(super) fn show_health(&self) {
-        match observe::read(self.kubectl, self.namespace, self.platform) {
+    fn show_health(&self) {
+        let Session { cluster, console, .. } = self.session;
+        match observe::read(cluster.kubectl, &cluster.namespace, &cluster.platform) {
             Ok(None) => {}
-            Ok(Some(observation)) => self.console.say(observe::diagnose(&observation).summary().trim_end()),
-            Err(error) => self.console.say(format!("health: unknown, because {error}")),
+            Ok(Some(observation)) => console.say(observe::diagnose(&observation).summary().trim_end()),
+            Err(error) => console.say(format!("health: unknown, because {error}")),
         }
     }
 
-    /// Runs the Job of a drill. The record does not learn of it.
-    pub(super) fn drill(&mut self, objects: &[Object]) -> Result<()> {
-        self.console.settle()?;
-        self.run_aside(objects, "drill")?;
-        self.conclude()
+    fn check(&mut self, checks: &Checks) -> Result<()> {
+        let findings = checks.judge(&self.session.cluster.facts(checks)?)?;
+        self.approval.note(&findings.notes);
+        self.approval.object(&findings.objections);
+        Ok(())
     }
 
-    /// Runs a Job that is no part of the platform, and removes it again.
-    fn run_aside(&mut self, objects: &[Object], stage: &str) -> Result<()> {
-        let Some(Step::RunJob(job, own)) = steps::run_job(objects, stage) else {
-            return Err(Error::Usage("the folder lacks its Job; write the plan again".to_owned()));
-        };
-        let names: Vec<ObjectRef> = own.iter().map(ObjectRef::of).collect();
-        let mode = self.terms.mode.clone();
-        if self.options.is_dry_run {
-            return Ok(());
+    fn carry_out(&mut self, course: &Course, route: &Route, snapshot: Snapshot, history: &mut History) -> Result<()> {
+        let Session { cluster, console, options, .. } = self.session;
+        let (mut standing, mut first_look) = (course.standing.clone(), Some(snapshot));
+        for (number, task) in route.tasks.iter().enumerate() {
+            let mut snapshot = match first_look.take() {
+                Some(snapshot) => cluster.completed(snapshot, &task.needs())?,
+                None => cluster.snapshot(&task.needs(), &standing.ownership.rendered)?,
+            };
+            let mut decision = decide::task(route, number, &standing, inputs(self.session, &snapshot))?;
+            decision.heading.iter().for_each(|line| console.say(line));
+            self.approval.object(&decision.objections);
+            self.check(&decision.checks)?;
+            decision.description.iter().for_each(|line| console.quote(line));
+            self.approval.settle()?;
+            if options.is_dry_run {
+                decision.steps.retain(|step| matches!(step, Step::Rehearse { .. }));
+            } else if let Some(question) = &decision.question {
+                self.approval.confirm(question)?;
+            }
+            if self.approval.has_asked() {
+                (decision, snapshot) = self.decide_again(course, route, number, &standing, &snapshot)?;
+            }
+            let (session, approval, checks) = (self.session, &mut self.approval, &decision.checks);
+            let look_again = &mut |expected: &Snapshot, gate: Gate| {
+                look_again(session, task, &standing, expected, gate)?;
+                let checks = &match gate {
+                    Gate::Restarts => checks.repeated(None),
+                    Gate::Pod(pod) => checks.repeated(Some(pod)),
+                    Gate::Lock | Gate::Objects => return Ok(()),
+                };
+                approval.object_late(&checks.judge(&cluster.facts(checks)?)?.objections)
+            };
+            Executor::new(session, &mut self.store, history, snapshot, look_again).run(&decision)?;
+            if options.is_dry_run {
+                break;
+            }
+            standing = decision.standing;
         }
-        self.remove(&names, Cascade::Background)?;
-        let verdict = self.execute(&Step::RunJob(job, own), &mode);
-        self.execute(&Step::Prune(names), &mode).and(verdict)
+        Ok(())
     }
 
-    /// Ends what an abandoned plan has begun. `jobs` are those of its Jobs that still move partitions.
-    fn cancel_moves(&mut self, jobs: &[ObjectRef]) -> Result<()> {
-        self.console.say("  cancelling the moves of the abandoned plan, with its throttles and cordons");
-        self.remove(jobs, Cascade::Background)?;
-        let observation = self.observe(&[], &[])?;
-        // The Job logs in as the brokers expect it now.
-        let applied = start::carried_side(&observation, &self.wanted.clone().unwrap_or_default()).ok();
-        let recorded = self.record.values.as_ref().and_then(|saved| saved.open());
-        let request = Request { cleans_up: true, ..*self.request };
-        let mut plans =
-            applied.iter().chain(&recorded).chain(&self.wanted).map(|side| plan::change(side, side, &request));
-        let Some(written) = plans.find_map(|written| written.ok()) else {
-            self.console
-                .say("note: cpgen needs the values to cancel these moves, so the next `cpgen apply -f` cancels them");
-            return Ok(());
-        };
-        let first = written.plan.stages.first().and_then(|stage| written.folders.get(&stage.edge.folder));
-        self.run_aside(first.map_or(&[], |folder| folder.checked.objects()), "cancel")?;
-        self.console.say(UNEVEN);
-        self.record.has_leftover_moves = false;
-        self.save()
+    /// Repeats all decisions after a question, which may have waited for hours. It fails if one has more than the user has seen.
+    fn decide_again(
+        &mut self,
+        course: &Course,
+        route: &Route,
+        number: usize,
+        standing: &Standing,
+        shown: &Snapshot,
+    ) -> Result<(Decision, Snapshot)> {
+        let (session, task) = (self.session, &route.tasks[number]);
+        let Session { cluster, options, .. } = session;
+        session.confirm_lock()?;
+        let mut objections = Vec::new();
+        if number == 0 {
+            let (again, _) = self.choose()?;
+            if !again.has_same_way(course) {
+                return Err(changed("the platform", options));
+            }
+            objections = again.checks.judge(&cluster.facts(&again.checks)?)?.objections;
+            objections.extend(again.objections);
+        }
+        let snapshot = cluster.snapshot(&task.needs(), &standing.ownership.rendered)?;
+        let decision = decide::task(route, number, standing, inputs(session, &snapshot))?;
+        objections.extend(decision.objections.iter().cloned());
+        objections.extend(decision.checks.judge(&cluster.facts(&decision.checks)?)?.objections);
+        let has_news = self.approval.has_news(&objections);
+        match decide::interference(task, standing, shown, inputs(session, &snapshot)) {
+            Some(name) => Err(changed(&name, options)),
+            None if has_news => Err(changed("the platform", options)),
+            None => Ok((decision, snapshot)),
+        }
     }
 }
 
-fn way_back(leg: &Leg, is_runner: bool) -> Option<String> {
-    match &leg.progress[0] {
-        _ if leg.is_rollback || leg.no_return.is_some() => None,
-        _ if is_runner => Some("revert the commit".to_owned()),
-        Some(progress) if progress.can_roll_back && leg.values[0] != leg.values[1] => {
-            progress.undo().map(|undo| format!("stop this run, and run `{undo}`"))
-        }
-        _ => Some("stop this run, and apply the earlier values".to_owned()),
+/// Fails if the lock is lost, or if somebody has changed an object so that the task would do something else to it.
+fn look_again(session: &Session, task: &Task, standing: &Standing, expected: &Snapshot, gate: Gate) -> Result<()> {
+    session.confirm_lock()?;
+    // A restart looks at its pods in each turn, and the other tasks only run a Job.
+    if matches!(gate, Gate::Lock) || !matches!(task, Task::Stage(_) | Task::Uninstall { .. }) {
+        return Ok(());
+    }
+    let snapshot = session.cluster.snapshot(&task.needs(), &standing.ownership.rendered)?;
+    match decide::interference(task, standing, expected, inputs(session, &snapshot)) {
+        Some(name) => Err(changed(&name, session.options)),
+        None => Ok(()),
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! - The checksum is that of one risk: of its sentence, or for a point of no return of the version of Kafka. So a key accepts
 //!   nothing else, and an unrelated commit leaves it valid.
+//! - Keys wait in pull requests while cpgen is upgraded, so these sentences are a stored format. A test holds those of each release.
 //! - A key that the values had before the change is spent. If the same risk comes again, it gets the next checksum.
 
 use std::collections::BTreeSet;
@@ -9,11 +10,56 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::risks::is_point_of_no_return;
+use super::risks::{MEASURED, RiskName, unplannable};
 use crate::values::{Node, Tree};
 
 /// The key of the section in the values.
 pub(crate) const SECTION: &str = "accept";
+
+/// A reason not to go on, unless the user accepts it.
+#[derive(Clone, Debug)]
+pub(crate) struct Objection {
+    pub risk: RiskName,
+    /// What tells it from other objections with that name. An acceptance covers exactly this.
+    subject: String,
+    /// One line for the user.
+    pub text: String,
+    /// What the user can do about it. It may be empty.
+    pub advice: String,
+}
+
+impl Objection {
+    pub fn new(risk: RiskName, text: impl Into<String>) -> Objection {
+        let text: String = text.into();
+        Objection { risk, subject: text.lines().next().unwrap_or_default().to_owned(), text, advice: String::new() }
+    }
+
+    /// Returns the objection to a risk of `object`, which is `KIND/NAME`.
+    pub fn about(risk: RiskName, object: &str, sentence: &str) -> Objection {
+        let text = format!("{object}: {sentence}");
+        match object.split_once('/') {
+            // The names of Jobs and of their ConfigMaps have a checksum, which changes with any topic.
+            Some(("configmap" | "job.batch", _)) => Objection { text, ..Objection::new(risk, sentence) },
+            _ => Objection::new(risk, text),
+        }
+    }
+
+    /// Returns the objection that stands for whatever the Job of a plan measures under this name.
+    pub fn measured(name: &str) -> Objection {
+        Objection::new(RiskName::new(name), "whatever the Job of the plan measures")
+    }
+
+    pub fn with_advice(self, advice: impl Into<String>) -> Objection {
+        Objection { advice: advice.into(), ..self }
+    }
+
+    /// Returns what two objections have in common if they are the same.
+    pub fn identity(&self) -> (RiskName, String) {
+        // A run passes each point of no return once, however the plan and the cluster describe it.
+        let subject = if self.risk.is_point_of_no_return() { "" } else { &self.subject };
+        (self.risk.clone(), subject.to_owned())
+    }
+}
 
 /// What the values accept for one change.
 #[derive(Clone, Default)]
@@ -42,15 +88,26 @@ impl Acceptances {
         }
     }
 
-    /// True if the values accept the risk `name`, whose text is `OBJECT: SENTENCE`.
-    pub fn covers(&self, name: &str, text: &str) -> bool {
-        self.written.contains(&self.key(name, text))
+    pub fn covers(&self, objection: &Objection) -> bool {
+        self.written.contains(&self.key(objection))
     }
 
-    /// Returns the names in the keys that this change adds. A plan needs them for the risks that only its Jobs can measure.
-    pub fn names(&self) -> Vec<String> {
-        let names = self.added().filter_map(|key| Some(key.rsplit_once('-')?.0.to_owned()));
-        names.collect::<BTreeSet<_>>().into_iter().collect()
+    /// Returns the names with which a plan is made. `predicted` are the risks that a comparison of the manifests has found.
+    ///
+    /// A plan that is made in spite of a risk still has that risk, so its key is checked later. A Job takes a risk by its name
+    /// alone, so that name is passed on only for a valid key.
+    pub fn names_for_plan(&self, predicted: &[Objection]) -> Vec<String> {
+        let is_named = |name: &&str| self.has_key_for(&RiskName::new(name));
+        let is_covered = |name: &&str| {
+            let mut own = predicted.iter().filter(|objection| objection.risk == **name);
+            self.covers(&Objection::measured(name)) || own.any(|objection| self.covers(objection))
+        };
+        unplannable().filter(is_named).chain(MEASURED.into_iter().filter(is_covered)).map(str::to_owned).collect()
+    }
+
+    /// True if this change adds a key with that name. It says nothing about what the key accepts.
+    pub fn has_key_for(&self, risk: &RiskName) -> bool {
+        self.added().any(|key| key.rsplit_once('-').is_some_and(|(name, _)| risk == name))
     }
 
     /// Iterates over the keys that this change adds.
@@ -58,40 +115,38 @@ impl Acceptances {
         self.written.difference(&self.spent)
     }
 
-    /// Returns the YAML that accepts these risks, each given by its name and its text.
-    pub fn lines<'r>(&self, open: impl Iterator<Item = (&'r str, &'r str)>) -> String {
+    /// Returns the YAML that accepts these objections.
+    pub fn lines(&self, open: &[Objection]) -> String {
         let mut known = BTreeSet::new();
         let mut lines = format!("{SECTION}:\n");
-        for (name, text) in open {
-            let key = self.key(name, text);
+        for objection in open {
+            let key = self.key(objection);
             if known.insert(key.clone()) {
-                lines.push_str(&format!("  {key}: {}\n", Value::from(shortened(&self.subject(name, text)))));
+                lines.push_str(&format!("  {key}: {}\n", Value::from(shortened(&self.subject(objection)))));
             }
         }
         lines
     }
 
-    /// Returns the key that accepts a risk.
-    pub fn key(&self, name: &str, text: &str) -> String {
-        let subject = self.subject(name, text);
+    /// Like [`Acceptances::lines`], on one line.
+    pub fn line<'o>(&self, open: impl IntoIterator<Item = &'o Objection>) -> String {
+        let keys: BTreeSet<String> = open.into_iter().map(|one| format!("{}: reviewed", self.key(one))).collect();
+        format!("{SECTION}: {{ {} }}", Vec::from_iter(keys).join(", "))
+    }
+
+    /// Returns the key that accepts an objection.
+    pub fn key(&self, objection: &Objection) -> String {
+        let (name, subject) = (&objection.risk, self.subject(objection));
         let keys =
             (0..).map(|round: u32| format!("{name}-{:.8x}", Sha256::digest(format!("{name}\n{subject}\n{round}"))));
         keys.into_iter().find(|key| !self.spent.contains(key)).unwrap_or_default()
     }
 
-    fn subject(&self, name: &str, text: &str) -> String {
-        if is_point_of_no_return(name) {
-            return format!("no way back, with version {}", self.version);
+    fn subject(&self, objection: &Objection) -> String {
+        match objection.risk.is_point_of_no_return() {
+            true => format!("no way back, with version {}", self.version),
+            false => objection.subject.clone(),
         }
-        let line = text.lines().next().unwrap_or_default();
-        match line.split_once(": ") {
-            // The names of Jobs and of their ConfigMaps have a checksum, which changes with any topic.
-            Some((object, sentence)) if object.starts_with("configmap/") || object.starts_with("job.batch/") => {
-                sentence
-            }
-            _ => line,
-        }
-        .to_owned()
     }
 }
 

@@ -1,5 +1,8 @@
 //! The registry of all names that `--accept` takes, for `diff`, `plan` and `apply`. `cpgen explain` has the text of each risk.
 
+use std::borrow::Cow;
+use std::fmt;
+
 use kube_verdict::source::{Finding, Findings, excerpt, nearest};
 
 /// What plans and `cpgen apply` do about a risk.
@@ -73,22 +76,24 @@ const REGISTRY: [(Class, &[&str]); 6] = [
     (
         Class::Found,
         &[
-            ABANDONED_PLAN,
+            "abandoned-plan",
             "changed-durability",
             "changed-retention",
             "changed-security",
-            DELETE_PVC,
+            "delete-pvc",
             "dynamic-config",
-            FOREIGN_OBJECT,
-            MISSING_REQUIREMENT,
-            OTHER_OWNER,
-            REVIVED_USER,
+            "foreign-object",
+            "missing-requirement",
+            "orphaned-pvc",
+            "other-owner",
+            "revived-user",
+            "terminating-pvc",
             "tiered-backup",
-            UNCHECKED_REQUIREMENT,
-            UNEXPECTED_STATE,
-            UNHEALTHY,
+            "unchecked-requirement",
+            "unexpected-state",
+            "unhealthy",
             "unknown-quorum",
-            UNSTAGED,
+            "unstaged",
         ],
     ),
     (
@@ -97,16 +102,65 @@ const REGISTRY: [(Class, &[&str]); 6] = [
     ),
 ];
 
-pub const ABANDONED_PLAN: &str = "abandoned-plan";
-pub const DELETE_PVC: &str = "delete-pvc";
-pub const FOREIGN_OBJECT: &str = "foreign-object";
-pub const MISSING_REQUIREMENT: &str = "missing-requirement";
-pub const OTHER_OWNER: &str = "other-owner";
-pub const REVIVED_USER: &str = "revived-user";
-pub const UNCHECKED_REQUIREMENT: &str = "unchecked-requirement";
-pub const UNEXPECTED_STATE: &str = "unexpected-state";
-pub const UNHEALTHY: &str = "unhealthy";
-pub const UNSTAGED: &str = "unstaged";
+/// The name of a risk or of a point of no return. A plan folder may have names that this version of cpgen lacks.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct RiskName(Cow<'static, str>);
+
+impl RiskName {
+    pub const ABANDONED_PLAN: RiskName = RiskName::known("abandoned-plan");
+    pub const DELETE_PVC: RiskName = RiskName::known("delete-pvc");
+    pub const FOREIGN_OBJECT: RiskName = RiskName::known("foreign-object");
+    pub const LEFTOVER_JOB: RiskName = RiskName::known("leftover-job");
+    pub const LOST_PVC: RiskName = RiskName::known("lost-pvc");
+    pub const MISSING_REQUIREMENT: RiskName = RiskName::known("missing-requirement");
+    pub const ONLY_COPY: RiskName = RiskName::known("only-copy");
+    pub const ORPHANED_PVC: RiskName = RiskName::known("orphaned-pvc");
+    pub const OTHER_OWNER: RiskName = RiskName::known("other-owner");
+    pub const REVIVED_USER: RiskName = RiskName::known("revived-user");
+    pub const TERMINATING_PVC: RiskName = RiskName::known("terminating-pvc");
+    pub const UNCHECKED_REQUIREMENT: RiskName = RiskName::known("unchecked-requirement");
+    pub const UNEXPECTED_STATE: RiskName = RiskName::known("unexpected-state");
+    pub const UNHEALTHY: RiskName = RiskName::known("unhealthy");
+    pub const UNSTAGED: RiskName = RiskName::known("unstaged");
+    pub const VERSION_ORDER: RiskName = RiskName::known("version-order");
+
+    const fn known(name: &'static str) -> RiskName {
+        RiskName(Cow::Borrowed(name))
+    }
+
+    pub fn new(name: &str) -> RiskName {
+        RiskName(Cow::Owned(name.to_owned()))
+    }
+
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+
+    /// True if it is among these words, such as those of `--accept`.
+    pub fn is_among(&self, words: &[String]) -> bool {
+        words.iter().any(|word| self == word.as_str())
+    }
+
+    /// True for the name of a stage without a rollback.
+    pub fn is_point_of_no_return(&self) -> bool {
+        class(self.as_str()) == Some(Class::PointOfNoReturn)
+    }
+}
+
+impl PartialEq<str> for RiskName {
+    fn eq(&self, name: &str) -> bool {
+        self.0 == name
+    }
+}
+
+impl fmt::Display for RiskName {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.write_str(&self.0)
+    }
+}
+
+/// The risks that the Job of a plan measures in Kafka. It takes one only if the plan was made with its name.
+pub const MEASURED: [&str; 3] = ["few-replicas", "spare-replica", "dynamic-config"];
 
 fn class(name: &str) -> Option<Class> {
     REGISTRY.iter().find(|(_, names)| names.contains(&name)).map(|(class, _)| *class)
@@ -122,9 +176,10 @@ pub fn is_avoidable(name: &str) -> bool {
     matches!(class(name), Some(Class::Avoidable | Class::PartlyAvoidable))
 }
 
-/// True for the name of a stage without a rollback.
-pub fn is_point_of_no_return(name: &str) -> bool {
-    class(name) == Some(Class::PointOfNoReturn)
+/// Iterates over the risks that fail a plan, unless it is made with their names.
+pub fn unplannable() -> impl Iterator<Item = &'static str> {
+    let rows = REGISTRY.iter().filter(|(class, _)| matches!(class, Class::Fatal | Class::Avoidable));
+    rows.flat_map(|(_, names)| names.iter().copied())
 }
 
 /// Returns the registry's own copy of a name.

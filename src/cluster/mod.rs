@@ -3,8 +3,10 @@
 //! cpgen has no Kubernetes client of its own, so that every kubeconfig, credential plugin and proxy works as it does for kubectl.
 //! The module is public only for the tests, which implement the trait with a cluster in memory. It is not a stable API.
 
+mod aim;
 mod child;
 mod error;
+mod parallel;
 mod process;
 mod request;
 mod tunnel;
@@ -16,7 +18,9 @@ use std::time::Duration;
 use serde_json::Value;
 
 pub use crate::manifest::ObjectRef;
+pub(crate) use aim::Aim;
 pub use error::{Error, ErrorKind};
+pub(crate) use parallel::{MOST_AT_ONCE, at_once, both};
 pub use process::{Process, Target};
 pub(crate) use request::plural;
 pub use request::{ApplyMode, Cascade, Exec, Logs, Patch, Query};
@@ -52,6 +56,12 @@ pub trait Kubectl: Send + Sync {
     /// Applies objects in this order. If one is refused, the others are still applied.
     fn apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()>;
 
+    /// Like [`Kubectl::apply`]. Returns the objects as the API server has stored them.
+    fn apply_and_read(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<Vec<Value>> {
+        self.apply(namespace, objects, mode)?;
+        self.get(namespace, &references(objects))
+    }
+
     /// Creates objects. With `is_dry_run`, the API server only checks them.
     fn create(&self, namespace: &str, objects: &[&Value], is_dry_run: bool) -> Result<()>;
 
@@ -60,6 +70,16 @@ pub trait Kubectl: Send + Sync {
 
     /// Starts to delete those of the objects that exist, and does not wait.
     fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()>;
+
+    /// Starts to delete objects that have been read. One that has another UID now stays, and is an [`ErrorKind::Conflict`].
+    fn delete_seen(&self, namespace: &str, seen: &[&Value], cascade: Cascade) -> Result<()> {
+        compare_and_delete(self, namespace, seen, cascade)
+    }
+
+    /// Evicts a pod that has been read, if it still has that UID. Returns false if a disruption budget allows that not now.
+    fn evict(&self, _namespace: &str, _pod: &Value) -> Result<bool> {
+        Err(Error::new(ErrorKind::Forbidden, "there is no eviction API"))
+    }
 
     /// Returns the log of a container.
     fn logs(&self, request: &Logs) -> Result<String>;
@@ -70,6 +90,25 @@ pub trait Kubectl: Send + Sync {
     /// Waits up to `longest` for a change of the objects that `query` lists, and returns false if there was none. It may
     /// report a change that is none. Without the right to watch, it reports one every few seconds.
     fn has_changed(&self, query: &Query, longest: Duration) -> bool;
+}
+
+pub(crate) fn references(objects: &[&Value]) -> Vec<ObjectRef> {
+    objects.iter().map(|object| ObjectRef::of(object)).collect()
+}
+
+/// [`Kubectl::delete_seen`] in two calls, where the API server cannot be asked to compare the UIDs.
+fn compare_and_delete<K: Kubectl + ?Sized>(
+    kubectl: &K,
+    namespace: &str,
+    seen: &[&Value],
+    cascade: Cascade,
+) -> Result<()> {
+    let live = kubectl.get(namespace, &references(seen))?;
+    let is_seen = |live: &&Value| seen.iter().any(|own| own["metadata"]["uid"] == live["metadata"]["uid"]);
+    match live.iter().find(|live| !is_seen(live)) {
+        Some(other) => Err(Error::new(ErrorKind::Conflict, format!("{} has another UID now", ObjectRef::of(other)))),
+        None => kubectl.delete(namespace, &references(&Vec::from_iter(&live)), cascade),
+    }
 }
 
 /// The cluster that the calls go to.

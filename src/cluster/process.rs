@@ -15,7 +15,7 @@ use super::request::plural;
 use super::watch::Watch;
 use super::{
     ApplyMode, Cascade, Error, ErrorKind, Exec, Kubectl, Listing, Logs, ObjectRef, Outline, Patch, Query, Result,
-    Server, Tunnel,
+    Server, Tunnel, at_once, compare_and_delete, references,
 };
 use crate::manifest::json::{text, unpacked};
 
@@ -24,6 +24,9 @@ const LIMIT: Duration = Duration::from_secs(300);
 
 /// Prints the name of each object with its keys, `*` for a default class, and `^UID` for each owner.
 const OUTLINES: &str = r#"-o=go-template={{define "one"}}{{.metadata.name}}{{range $key, $_ := .data}} {{$key}}{{end}}{{range $key, $_ := .binaryData}} {{$key}}{{end}}{{range $key, $value := .metadata.annotations}}{{if eq $key "storageclass.kubernetes.io/is-default-class" "ingressclass.kubernetes.io/is-default-class"}}{{if eq $value "true"}} *{{end}}{{end}}{{end}}{{range .metadata.ownerReferences}} ^{{.uid}}{{end}}{{"\n"}}{{end}}{{if .metadata.name}}{{template "one" .}}{{else}}{{range .items}}{{template "one" .}}{{end}}{{end}}"#;
+
+/// The first kubectl with `delete --interactive`.
+const ASKS_FROM_MINOR: u32 = 29;
 
 /// The flags that choose a cluster.
 #[derive(Clone, Debug, Default)]
@@ -36,9 +39,11 @@ pub struct Target {
     pub is_verbose: bool,
 }
 
-/// Starts kubectl for each call.
+/// Starts kubectl for each call. A kuberc can change the default of any flag, so calls that write state theirs.
 pub struct Process {
     target: Target,
+    /// The minor version of kubectl itself, once it has said it.
+    client_minor: OnceLock<u32>,
     served: OnceLock<String>,
     watch: Mutex<Option<Watch>>,
 }
@@ -46,7 +51,7 @@ pub struct Process {
 impl Process {
     /// Makes no call. Without a context, each call goes to the one that is current then.
     pub fn new(target: Target) -> Process {
-        Process { target, served: OnceLock::new(), watch: Mutex::new(None) }
+        Process { target, client_minor: OnceLock::new(), served: OnceLock::new(), watch: Mutex::new(None) }
     }
 
     /// Stays with the context that is current now, even if another terminal changes it. Whatever writes needs this.
@@ -118,12 +123,30 @@ impl Process {
     }
 
     /// Runs a command that reads objects from standard input.
-    fn feed(&self, namespace: &str, arguments: &[&str], objects: &[&Value]) -> Result<()> {
+    fn feed(&self, namespace: &str, arguments: &[&str], objects: &[&Value], is_dry_run: bool) -> Result<String> {
         if objects.is_empty() {
-            return Ok(());
+            return Ok(String::new());
         }
         let list = json!({ "apiVersion": "v1", "kind": "List", "items": objects });
-        self.run_in(namespace, &[arguments, &["-f", "-"]].concat(), list.to_string()).map(drop)
+        let dry_run = if is_dry_run { "--dry-run=server" } else { "--dry-run=none" };
+        self.run_in(namespace, &[arguments, &[dry_run, "-f", "-"]].concat(), list.to_string())
+    }
+
+    fn run_apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode, output: &[&str]) -> Result<String> {
+        let manager = mode.field_manager.as_ref().map(|name| format!("--field-manager={name}"));
+        let mut arguments = vec!["apply", "--force=false", "--prune=false"];
+        arguments.extend(match mode.is_server_side {
+            true => ["--server-side", "--force-conflicts"],
+            false => ["--server-side=false", "--force-conflicts=false"],
+        });
+        arguments.extend(manager.as_deref().iter().chain(output));
+        self.feed(namespace, &arguments, objects, mode.is_dry_run)
+    }
+
+    /// Returns the words that begin a deletion. If kubectl asks and gets no answer, it deletes nothing and exits with 0.
+    fn deletion(&self) -> Vec<&'static str> {
+        let can_ask = self.client_minor.get().is_none_or(|minor| *minor >= ASKS_FROM_MINOR);
+        ["delete"].into_iter().chain(can_ask.then_some("--interactive=false")).collect()
     }
 }
 
@@ -131,7 +154,11 @@ impl Kubectl for Process {
     fn server(&self) -> Result<Server> {
         let versions = objects_in(&self.run(&["version", "-o", "json"], String::new(), LIMIT)?)?;
         let server = versions.first().map_or(&Value::Null, |both| &both["serverVersion"]);
-        let minor = text(server, "/minor").trim_end_matches('+').parse().ok();
+        let minor_of = |version: &Value| text(version, "/minor").trim_end_matches('+').parse().ok();
+        if let Some(client) = versions.first().and_then(|both| minor_of(&both["clientVersion"])) {
+            self.client_minor.get_or_init(|| client);
+        }
+        let minor = minor_of(server);
         Ok(Server { context: self.target.context.clone(), version: text(server, "/gitVersion").to_owned(), minor })
     }
 
@@ -236,16 +263,18 @@ impl Kubectl for Process {
     }
 
     fn apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
-        let manager = mode.field_manager.as_ref().map(|name| format!("--field-manager={name}"));
-        let mut arguments = vec!["apply"];
-        arguments.extend(["--server-side", "--force-conflicts"].into_iter().filter(|_| mode.is_server_side));
-        arguments.extend(manager.as_deref());
-        arguments.extend(mode.is_dry_run.then_some("--dry-run=server"));
-        self.feed(namespace, &arguments, objects)
+        self.run_apply(namespace, objects, mode, &[]).map(drop)
+    }
+
+    fn apply_and_read(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<Vec<Value>> {
+        let printed = self.run_apply(namespace, objects, mode, &["--show-managed-fields", "-o", "json"])?;
+        // A wrapper around kubectl may print something else.
+        let stored = objects_in(&printed).ok().filter(|stored| stored.len() == objects.len());
+        stored.map_or_else(|| self.get(namespace, &references(objects)), Ok)
     }
 
     fn create(&self, namespace: &str, objects: &[&Value], is_dry_run: bool) -> Result<()> {
-        self.feed(namespace, if is_dry_run { &["create", "--dry-run=server"] } else { &["create"] }, objects)
+        self.feed(namespace, &["create"], objects, is_dry_run).map(drop)
     }
 
     fn patch(&self, namespace: &str, name: &ObjectRef, patch: &Patch) -> Result<()> {
@@ -253,12 +282,46 @@ impl Kubectl for Process {
             Patch::Merge(body) => ("--type=merge", body),
             Patch::Json(body) => ("--type=json", body),
         };
-        self.run_in(namespace, &["patch", &name.to_string(), kind, "-p", &body.to_string()], String::new()).map(drop)
+        let arguments = ["patch", &name.to_string(), kind, "--dry-run=none", "-p", &body.to_string()];
+        self.run_in(namespace, &arguments, String::new()).map(drop)
     }
 
     fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
         let cascade = if cascade == Cascade::Orphan { "--cascade=orphan" } else { "--cascade=background" };
-        self.run_for(namespace, &["delete", cascade, "--ignore-not-found", "--wait=false"], names).map(drop)
+        let flags =
+            [cascade, "--ignore-not-found", "--wait=false", "--force=false", "--grace-period=-1", "--dry-run=none"];
+        self.run_for(namespace, &[&self.deletion(), &flags[..]].concat(), names).map(drop)
+    }
+
+    /// Only a raw request can name a UID. It fails for an irregular plural, and if the server's URL has a path, as under Rancher.
+    fn delete_seen(&self, namespace: &str, seen: &[&Value], cascade: Cascade) -> Result<()> {
+        let policy = if cascade == Cascade::Orphan { "Orphan" } else { "Background" };
+        let results = at_once(seen, |object| {
+            let preconditions = json!({ "uid": object["metadata"]["uid"] });
+            let options = json!({ "apiVersion": "v1", "kind": "DeleteOptions", "propagationPolicy": policy, "preconditions": preconditions });
+            self.run(
+                &[&self.deletion(), &["--raw", &url_of(object), "-f", "-"][..]].concat(),
+                options.to_string(),
+                LIMIT,
+            )
+        });
+        let failed = seen.iter().zip(results).filter(|(_, result)| result.is_err()).map(|(object, _)| *object);
+        compare_and_delete(self, namespace, &Vec::from_iter(failed), cascade)
+    }
+
+    fn evict(&self, namespace: &str, pod: &Value) -> Result<bool> {
+        let eviction = json!({
+            "apiVersion": "policy/v1",
+            "kind": "Eviction",
+            "metadata": { "name": pod["metadata"]["name"], "namespace": namespace },
+            "deleteOptions": { "preconditions": { "uid": pod["metadata"]["uid"] } },
+        });
+        let url = format!("{}/eviction", url_of(pod));
+        match self.ask(&["create", "--raw", &url, "-f", "-"], eviction.to_string(), LIMIT)? {
+            finished if finished.is_success => Ok(true),
+            finished if finished.stderr.contains("(TooManyRequests)") => Ok(false),
+            finished => Err(Error::of_kubectl("create", &finished.stderr)),
+        }
     }
 
     fn logs(&self, request: &Logs) -> Result<String> {
@@ -291,6 +354,14 @@ impl Kubectl for Process {
 /// Returns a kind as `kubectl api-resources` lists it: `statefulsets.apps`.
 fn full(kind: &str) -> String {
     kind.split_once('.').map_or_else(|| plural(kind), |(_, group)| format!("{}.{group}", plural(kind)))
+}
+
+/// Returns the path of an object that has been read.
+fn url_of(object: &Value) -> String {
+    let (version, reference) = (text(object, "/apiVersion"), ObjectRef::of(object));
+    let root = if reference.group.is_empty() { "api" } else { "apis" };
+    let scope = object["metadata"]["namespace"].as_str().map(|name| format!("/namespaces/{name}")).unwrap_or_default();
+    format!("/{root}/{version}{scope}/{}/{}", plural(&reference.kind), reference.name)
 }
 
 /// Returns an argument for `--verbose`. Scripts, patches and templates are cut short.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::Arc;
 
 use clap::Parser;
 use kube_verdict::source::{Findings, shell_word};
@@ -11,30 +12,39 @@ use kube_verdict::yaml;
 use super::render::{judged, templates};
 use super::running::{connect, exit_code};
 use super::{Failure, Output, exceptions, files, input};
-use crate::apply::{self, Host, LoadedPlan, Options, Wish};
+use crate::apply::{self, Context, Goal, Host, LoadedPlan, Options, runner};
 use crate::change::risks::check_accepted;
 use crate::cli::{Apply, Cli, Command};
-use crate::cluster::{Kubectl, Target};
+use crate::cluster::{Aim, Kubectl, Target};
 use crate::emit::directory::listing;
 use crate::manifest::{Object, is_runner, rank};
+use crate::model::resolved::looks_secret;
 use crate::plan::{Request, folder};
 use crate::render::Templates;
 
 /// A command line of `cpgen apply` whose files have been read. It is public only for the tests, which run it many times against a
 /// cluster in memory.
 pub struct Prepared {
-    wish: Wish,
+    work: Work,
+    target: Target,
     options: Options,
     templates: Templates,
     exceptions: Exceptions,
 }
 
+enum Work {
+    Goal(Box<Goal>),
+    /// That of the GitOps runner of this platform, which finds its goal in the cluster.
+    Runner {
+        platform: String,
+        id: String,
+    },
+}
+
 /// Runs `cpgen apply`. The exit code is 1 if it has stopped before the end.
 pub fn run(args: &Apply, output: &mut Output) -> Result<(), Failure> {
     let prepared = Prepared::new(args, output)?;
-    let target =
-        Target { context: args.context.clone(), kubeconfig: args.kubeconfig.clone(), is_verbose: args.verbose };
-    let (kubectl, host) = connect(target, &prepared.options, output)?;
+    let (kubectl, host) = connect(prepared.target.clone(), &prepared.options, output)?;
     output.verdict = prepared.run(&kubectl, &host)?;
     Ok(())
 }
@@ -53,11 +63,11 @@ impl Prepared {
     fn new(args: &Apply, output: &mut Output) -> Result<Prepared, Failure> {
         output.warn(check_accepted(&args.accept));
         let exceptions = exceptions::read(&args.exceptions)?;
-        let (wish, templates, words) = match (&args.folder, args.runner.clone().zip(args.runner_id.clone())) {
-            (_, Some((platform, id))) => (Wish::Commit { platform, id }, Templates::default(), String::new()),
+        let (work, templates, words) = match (&args.folder, args.runner.clone().zip(args.runner_id.clone())) {
+            (_, Some((platform, id))) => (Work::Runner { platform, id }, Templates::default(), String::new()),
             (Some(path), _) => {
-                let (wish, root) = of_folder(path)?;
-                (wish, Templates::default(), shell_word(root.display()))
+                let (goal, root) = of_folder(path)?;
+                (Work::Goal(goal.into()), Templates::default(), shell_word(root.display()))
             }
             (None, _) => {
                 let input = input::require(&args.input, output)?;
@@ -66,11 +76,23 @@ impl Prepared {
                 let side = input::side(&input, &mut findings)?;
                 let (_, checked) = judged(&side.tree, &input, &templates, &exceptions, &mut findings)?;
                 output.warn(findings);
-                (Wish::Values(side, checked.objects().to_vec()), templates, flags_of_values(args, &input))
+                (
+                    Work::Goal(Goal::Values(side, checked.objects().to_vec()).into()),
+                    templates,
+                    flags_of_values(args, &input),
+                )
             }
         };
+        let target =
+            Target { context: args.context.clone(), kubeconfig: args.kubeconfig.clone(), is_verbose: args.verbose };
+        let flags = [("-n", &args.input.namespace), ("--field-manager", &args.field_manager)];
+        let flags =
+            flags.into_iter().filter_map(|(flag, text)| Some(format!(" {flag} {}", shell_word(text.as_ref()?))));
+        let flags: String = flags.chain(args.server_side.then(|| " --server-side".to_owned())).collect();
         let options = Options {
-            command: format!("cpgen apply {words}"),
+            command: format!("cpgen apply {words}{flags}"),
+            has_undo: true,
+            aim: Aim::new(&target, args.field_manager.as_deref()),
             namespace: args.input.namespace.clone(),
             is_confirmed: args.yes,
             accepted: args.accept.clone(),
@@ -82,33 +104,59 @@ impl Prepared {
             is_runner: false,
             colour: output.colour,
         };
-        Ok(Prepared { wish, options, templates, exceptions })
+        Ok(Prepared { work, target, options, templates, exceptions })
     }
 
     /// Runs it, and returns the exit code.
     pub fn run(&self, kubectl: &dyn Kubectl, host: &dyn Host) -> Result<u8, Failure> {
-        let Prepared { wish, options, templates, exceptions } = self;
-        let request = Request { templates, exceptions, accepted: &options.accepted, cleans_up: false };
-        exit_code(apply::apply(wish, options, &request, kubectl, host), host)
+        let Prepared { work, options, templates, exceptions, .. } = self;
+        let rendering = &Request { templates, exceptions, accepted: &options.accepted, cleans_up: false };
+        let result = match work {
+            Work::Goal(goal) => apply::run(Context { options, rendering, kubectl, host }, None, goal),
+            Work::Runner { platform, id } => runner::run(platform, id, options, kubectl, host),
+        };
+        exit_code(result, host)
     }
 }
 
-/// Returns the flags that name the values. What `--set` and its like say is left out, because all who read the record see it.
+/// Returns the flags that name the values. All who read the record see them, so a `--set` that may be secret is left out.
 fn flags_of_values(args: &Apply, input: &crate::cli::Input) -> String {
     let paths =
         [("-f", &input.files[..]), ("--exceptions", &args.exceptions), ("--templates", args.templates.as_slice())];
     let paths = paths
         .into_iter()
         .flat_map(|(flag, paths)| paths.iter().map(move |path| format!("{flag} {}", shell_word(path.display()))));
-    let texts = [("--name", &input.name), ("-n", &input.namespace), ("--kube-version", &input.kube_version)];
+    let texts = [("--name", &input.name), ("--kube-version", &input.kube_version)];
     let texts = texts.into_iter().filter_map(|(flag, text)| Some(format!("{flag} {}", shell_word(text.as_ref()?))));
-    let has_sets =
-        [&input.set, &input.set_string, &input.set_json, &input.set_file].iter().any(|flags| !flags.is_empty());
-    paths.chain(texts).chain(has_sets.then(|| "--set ...".to_owned())).collect::<Vec<_>>().join(" ")
+    let sets = [
+        ("--set", &input.set),
+        ("--set-string", &input.set_string),
+        ("--set-json", &input.set_json),
+        ("--set-file", &input.set_file),
+    ];
+    let sets = sets.into_iter().flat_map(|(flag, texts)| {
+        texts.iter().map(move |text| {
+            format!("{flag} {}", if may_be_secret(text) { "...".to_owned() } else { shell_word(text) })
+        })
+    });
+    paths.chain(texts).chain(sets).collect::<Vec<_>>().join(" ")
+}
+
+/// Only short, plain settings count as harmless. What `extra` and `patches` get can end in a Secret.
+fn may_be_secret(settings: &str) -> bool {
+    let is_harmless = |setting: &str| {
+        let is_free_form = ["extra", "patches"].iter().any(|section| setting.starts_with(section));
+        setting.split_once('=').is_some_and(|(path, value)| {
+            !is_free_form
+                && !looks_secret(path.trim_end_matches(".value"), value)
+                && !value.contains(['{', '[', '=', '`'])
+        })
+    };
+    settings.len() > 500 || !settings.split(',').all(is_harmless)
 }
 
 /// Returns what a folder asks for, and the folder of the whole plan.
-fn of_folder(path: &Path) -> Result<(Wish, &Path), Failure> {
+fn of_folder(path: &Path) -> Result<(Goal, &Path), Failure> {
     let whole = path.canonicalize().map_err(|error| Failure::io("read", path, error))?;
     if !whole.is_dir() {
         return Err(Failure::Usage(format!("{0} is no folder; for a values file, write `-f {0}`", path.display())));
@@ -121,7 +169,7 @@ fn of_folder(path: &Path) -> Result<(Wish, &Path), Failure> {
                 folder::PLAN
             )));
         }
-        return Ok((Wish::Manifests(objects(path)?), path));
+        return Ok((Goal::Manifests { objects: objects(path)?, is_whole: true }, path));
     };
     let (plan, values) = folder::read(root).map_err(|error| Failure::Usage(format!("{error:#}")))?;
     let name = whole.file_name().unwrap_or_default().to_string_lossy();
@@ -140,7 +188,7 @@ fn of_folder(path: &Path) -> Result<(Wish, &Path), Failure> {
         .parent()
         .filter(|_| only.is_some())
         .map_or(path, |parent| if parent == Path::new("") { Path::new(".") } else { parent });
-    Ok((Wish::Plan(LoadedPlan { plan, folders, values }, only), named))
+    Ok((Goal::Plan(LoadedPlan { plan, folders: Arc::new(folders), values }, only), named))
 }
 
 /// Reads the manifests of a rendered folder, in the order in which they are applied.

@@ -8,10 +8,10 @@ use kube_verdict::verdict::Exceptions;
 
 use super::render::templates;
 use super::{Failure, Output, exceptions};
-use crate::apply::{self, Error, Host, Options, System, Task};
+use crate::apply::{self, Context, Error, Goal, Host, Options, System};
 use crate::change::risks::check_accepted;
 use crate::cli::{Cli, Command, Connection, Input};
-use crate::cluster::{Kubectl, Process, Target};
+use crate::cluster::{Aim, Kubectl, Process, Target};
 use crate::plan::Request;
 use crate::render::Templates;
 
@@ -20,7 +20,7 @@ const INTERRUPTED: u8 = 130;
 
 /// A command line of one of these commands. It is public only for the tests, which run it against a cluster in memory.
 pub struct Operation {
-    task: Task,
+    goal: Goal,
     name: Option<String>,
     options: Options,
     templates: Templates,
@@ -64,7 +64,7 @@ pub fn exit_code(result: Result<(), Error>, host: &dyn Host) -> Result<u8, Failu
     };
     match result {
         Ok(()) => Ok(0),
-        Err(Error::Stopped(reason)) => ended("error", reason, 1),
+        Err(Error::Stopped(reason) | Error::Busy(reason)) => ended("error", reason, 1),
         Err(Error::Interrupted(aftermath)) => ended("interrupted", aftermath, INTERRUPTED),
         Err(Error::Kubectl(error)) => Err(of_kubectl(&error)),
         Err(other) => Err(unread(other)),
@@ -74,7 +74,9 @@ pub fn exit_code(result: Result<(), Error>, host: &dyn Host) -> Result<u8, Failu
 /// Returns the failure of a command that only reads.
 pub fn unread(error: impl Into<Error>) -> Failure {
     match error.into() {
-        Error::Stopped(reason) | Error::Interrupted(reason) => Failure::Io(anyhow::anyhow!(reason)),
+        Error::Stopped(reason) | Error::Busy(reason) | Error::Interrupted(reason) => {
+            Failure::Io(anyhow::anyhow!(reason))
+        }
         Error::Usage(message) => Failure::Usage(message),
         Error::Findings(findings) => findings.into(),
         Error::Kubectl(error) => Failure::Io(error.into()),
@@ -92,14 +94,14 @@ impl Operation {
     }
 
     fn new(command: &Command, output: &mut Output) -> Result<Operation, Failure> {
-        let (task, address, consent, name) = match command {
+        let (goal, address, consent, name) = match command {
             Command::Rollback(args) => {
                 let has_files = args.templates.is_some() || !args.exceptions.is_empty();
-                (Task::Rollback { number: args.revision, has_files }, &args.address, &args.consent, &None)
+                (Goal::Revision { number: args.revision, has_files }, &args.address, &args.consent, &None)
             }
-            Command::Restart(args) => (Task::Restart(args.pods.clone()), &args.address, &args.consent, &None),
+            Command::Restart(args) => (Goal::Restart(args.pods.clone()), &args.address, &args.consent, &None),
             Command::Uninstall(args) => {
-                (Task::Uninstall { deletes_pvcs: args.delete_pvcs }, &args.address, &args.consent, &args.platform)
+                (Goal::Uninstall { deletes_pvcs: args.delete_pvcs }, &args.address, &args.consent, &args.platform)
             }
             _ => return Err(Failure::Usage("this command does not change a running platform".to_owned())),
         };
@@ -109,35 +111,40 @@ impl Operation {
         let files = rollback.map_or(&[][..], |args| &args.exceptions);
         let flags =
             folder.iter().map(|path| ("--templates", path)).chain(files.iter().map(|path| ("--exceptions", path)));
+        let (target, field_manager) =
+            (target(&address.connection), rollback.and_then(|args| args.field_manager.clone()));
+        let flags = flags.map(|(flag, path)| format!(" {flag} {}", shell_word(path.display())));
+        let flags: String =
+            flags.chain(field_manager.iter().map(|name| format!(" --field-manager {}", shell_word(name)))).collect();
         let options = Options {
-            command: flags.fold("cpgen rollback".to_owned(), |line, (flag, path)| {
-                format!("{line} {flag} {}", shell_word(path.display()))
-            }),
+            command: format!("cpgen rollback{flags}"),
+            has_undo: false,
+            aim: Aim::new(&target, field_manager.as_deref()),
             namespace: address.namespace.clone(),
             is_confirmed: consent.yes,
             accepted: consent.accept.clone(),
             is_dry_run: consent.dry_run,
             is_rollback: false,
             is_server_side: false,
-            field_manager: rollback.and_then(|args| args.field_manager.clone()),
+            field_manager,
             idle_timeout: consent.timeout,
             is_runner: false,
             colour: output.colour,
         };
         Ok(Operation {
-            task,
+            goal,
             name: name.clone().or(address.name.clone()),
             options,
             templates: templates(&folder, &Input::default())?,
             exceptions: exceptions::read(files)?,
-            target: target(&address.connection),
+            target,
         })
     }
 
     /// Runs it, and returns the exit code.
     pub fn run(&self, kubectl: &dyn Kubectl, host: &dyn Host) -> Result<u8, Failure> {
-        let Operation { task, name, options, templates, exceptions, .. } = self;
-        let request = Request { templates, exceptions, accepted: &options.accepted, cleans_up: false };
-        exit_code(apply::perform(task, name.as_deref(), options, &request, kubectl, host), host)
+        let Operation { goal, name, options, templates, exceptions, .. } = self;
+        let rendering = &Request { templates, exceptions, accepted: &options.accepted, cleans_up: false };
+        exit_code(apply::run(Context { options, rendering, kubectl, host }, name.as_deref(), goal), host)
     }
 }

@@ -41,6 +41,18 @@ pub(crate) fn is_runner(object: &Value) -> bool {
     labels["app.kubernetes.io/name"] == "runner" && labels["app.kubernetes.io/part-of"] == "confluent-platform"
 }
 
+/// True if an object has the mark by which Helm, Argo CD or Flux is told not to delete it.
+pub(crate) fn is_kept(object: &Value) -> bool {
+    const OF_FLUX: &str = "kustomize.toolkit.fluxcd.io/prune";
+    let (labels, annotations) = (&object["metadata"]["labels"], &object["metadata"]["annotations"]);
+    let says = |mark: &Value, word: &str| mark.as_str().is_some_and(|own| own.trim().eq_ignore_ascii_case(word));
+    let mut options = annotations["argocd.argoproj.io/sync-options"].as_str().unwrap_or_default().split(',');
+    says(&annotations["helm.sh/resource-policy"], "keep")
+        || [labels, annotations].iter().any(|marks| says(&marks[OF_FLUX], "disabled"))
+        || options
+            .any(|option| ["Prune=false", "Prune=confirm", "Delete=false", "Delete=confirm"].contains(&option.trim()))
+}
+
 /// True if two lists have the same objects, whichever values they were rendered from.
 pub(crate) fn is_same_platform(left: &[Object], right: &[Object]) -> bool {
     let is_compared = |object: &&Object| !is_carried_values(&object.value);

@@ -12,13 +12,14 @@ mod order;
 pub mod patch;
 mod reference;
 mod script;
+mod size;
 
 pub use checksum::{CHECKSUM_ANNOTATION, RELOAD_ANNOTATION, reloads, stamp};
 pub(crate) use checksum::{config_maps, name_jobs, stamp_pods};
 pub use labels::{label, labels_at, selects};
 pub use manifests::Manifests;
 pub(crate) use marks::{
-    CARRIED_VALUES, drop_marks, is_carried_values, is_mark, is_runner, is_same_platform, keep_marks,
+    CARRIED_VALUES, drop_marks, is_carried_values, is_kept, is_mark, is_runner, is_same_platform, keep_marks,
 };
 pub(crate) use namespace::is_cluster_wide;
 pub use namespace::place;
@@ -29,5 +30,6 @@ pub use patch::Patch;
 #[doc(hidden)]
 pub use reference::ObjectRef;
 pub(crate) use script::split_ahead;
+pub(crate) use size::{size_stamp, stamp_sizes, without_size_stamp};
 
 pub use crate::moved::in_manifest::*;

@@ -22,6 +22,8 @@ pub struct Revision {
     pub changes: Vec<String>,
     /// The points of no return that the way here has passed.
     pub passed: Vec<String>,
+    /// True if cpgen could not tell whether another program has passed one on the way here.
+    pub may_have_passed: bool,
     /// The revision that `cpgen rollback` has taken the values from.
     pub rollback_to: Option<u64>,
     /// A checksum of its manifests.
@@ -31,6 +33,9 @@ pub struct Revision {
     /// When it began, by the clock of the API server.
     #[serde(skip)]
     pub time: String,
+    /// The UID of its ConfigMap. Empty if it has not been read.
+    #[serde(skip)]
+    pub uid: String,
     /// Its packed values. Empty for a folder of `cpgen render`.
     #[serde(skip)]
     pub values: String,
@@ -80,16 +85,23 @@ impl Revision {
         })
     }
 
+    /// Returns as much of its ConfigMap as a deletion needs.
+    pub fn as_seen(&self, platform: &str, namespace: &str) -> Value {
+        let metadata = json!({ "name": self.reference(platform).name, "namespace": namespace, "uid": self.uid });
+        json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata })
+    }
+
     /// A revision of another format keeps its number, and has no values.
     fn of(config_map: &Value) -> Option<Revision> {
         let number = text(config_map, "/metadata/name").rsplit_once("-revision-")?.1.parse::<u32>().ok()?.into();
-        let time = text(config_map, "/metadata/creationTimestamp").to_owned();
+        let [time, uid, values] = ["/metadata/creationTimestamp", "/metadata/uid", "/binaryData/values"]
+            .map(|pointer| text(config_map, pointer).to_owned());
         let read = serde_json::from_str(text(config_map, "/data/revision.json")).ok();
         Some(match read.filter(|_| text(config_map, "/data/format") == FORMAT) {
-            Some(read) => Revision { number, time, values: text(config_map, "/binaryData/values").to_owned(), ..read },
+            Some(read) => Revision { number, time, uid, values, ..read },
             None => {
                 let changes = vec!["(this version of cpgen cannot read it)".to_owned()];
-                Revision { number, time, changes, ..Revision::default() }
+                Revision { number, time, uid, changes, ..Revision::default() }
             }
         })
     }

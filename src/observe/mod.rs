@@ -25,7 +25,9 @@ use serde_json::Value;
 
 pub(crate) use health::{Health, Verdict, diagnose};
 use metrics::Metrics;
-pub(crate) use read::{Scope, read, read_all, reason, warnings};
+pub(crate) use read::{
+    MetadataLevel, Partitions, Scope, metadata_level, partitions, pods, read, read_all, reason, warnings,
+};
 
 /// Something that was read, or the reason why it could not be.
 #[derive(Clone, Debug, PartialEq)]

@@ -24,6 +24,17 @@ pub fn resume(record: &Value) -> Option<&str> {
     Some(text(record, "/data/resume")).filter(|command| !command.is_empty())
 }
 
+/// Returns the command that leaves an unfinished rollback, and goes forward again.
+pub fn forward(record: &Value) -> Option<&str> {
+    Some(text(record, "/data/forward")).filter(|command| !command.is_empty())
+}
+
+/// Returns when an object was last written. Empty if it does not say.
+pub fn written(object: &Value) -> &str {
+    let writes = items(&object["metadata"], "managedFields").map(|entry| text(entry, "/time"));
+    writes.fold(text(object, "/metadata/creationTimestamp"), Ord::max)
+}
+
 /// Returns who has the lock.
 pub fn holder(lease: &Value) -> &str {
     text(lease, "/spec/holderIdentity")
@@ -32,6 +43,5 @@ pub fn holder(lease: &Value) -> &str {
 /// True if nobody has written a Lease for so long that its run must have been killed. The limit allows for a wrong clock.
 pub fn is_expired(lease: &Value, now: i64) -> bool {
     const MOST_SECONDS: i64 = 120;
-    let writes = items(&lease["metadata"], "managedFields").filter_map(|entry| seconds(text(entry, "/time")));
-    writes.max().is_some_and(|last| now - last > MOST_SECONDS)
+    seconds(written(lease)).is_some_and(|last| now - last > MOST_SECONDS)
 }

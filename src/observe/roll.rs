@@ -82,6 +82,20 @@ pub fn obstacle(observation: &Observation, health: &Health, like: &Value) -> Opt
     of_quorums.or_else(|| of_partitions(health))
 }
 
+/// True if no eviction of a pod can succeed: it has several disruption budgets, or one that needs all its pods.
+pub fn is_never_evicted(pod: &Value, budgets: &[Value]) -> bool {
+    let covers = |budget: &&Value| {
+        let selector = &budget["spec"]["selector"];
+        selector.is_object() && selector["matchLabels"].is_null()
+            || !pods_of(budget, std::slice::from_ref(pod)).is_empty()
+    };
+    match Vec::from_iter(budgets.iter().filter(covers))[..] {
+        [] => false,
+        [only] => only["status"]["desiredHealthy"].as_u64() >= only["status"]["expectedPods"].as_u64().max(Some(1)),
+        _ => true,
+    }
+}
+
 fn of_quorum(name: &str, quorum: &Fact<Quorum>) -> Option<String> {
     match quorum {
         Fact::Unknown(reason) => Some(format!("the state of {name} is unknown: {reason}")),

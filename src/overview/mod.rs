@@ -9,7 +9,7 @@ pub(crate) mod client;
 pub mod diagram;
 
 pub use picture::{Link, Part, Picture, Role, picture};
-pub(crate) use requirements::{DEFAULT, referenced};
+pub(crate) use requirements::{DEFAULT, PULL_KEY, referenced};
 pub use requirements::{Requirement, requirements};
 pub use resources::{Amounts, bytes, cores, resources};
 pub use samples::samples;

@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use crate::check::{Checked, check, check_beside};
 use crate::manifest::{
-    Manifests, Patch, is_cluster_wide, label, name_jobs, patch, place, sort, split_ahead, stamp_pods,
+    Manifests, Patch, is_cluster_wide, label, name_jobs, patch, place, sort, split_ahead, stamp_pods, stamp_sizes,
 };
 use crate::model::resolved::{PLATFORM_LABEL, scripts};
 use crate::model::task::Planned;
@@ -143,6 +143,7 @@ fn objects(
     }
     label(&mut manifests, PLATFORM_LABEL, &platform.name);
     stamp_pods(&mut manifests);
+    stamp_sizes(&mut manifests);
     sharing::share_scripts(&mut manifests, templates)?;
     name_jobs(&mut manifests);
     sort(&mut manifests);

@@ -1,5 +1,7 @@
 //! What happens between two sets of objects, as `cpgen diff` sees it.
 
+use std::collections::BTreeSet;
+
 use kube_verdict::diff::{self, Diff, Fate, Id, Origin, Pods, Stake};
 use kube_verdict::schema::Minor;
 use kube_verdict::source::{Finding, Findings, Source, counted};
@@ -9,7 +11,7 @@ use super::format::{Action, Edge, Restart, Risk};
 use super::{UNPLANNABLE, actions};
 use crate::change::assess;
 use crate::change::risks::is_intended;
-use crate::manifest::{Object, ObjectRef, is_carried_values, reloads};
+use crate::manifest::{Object, ObjectRef, is_carried_values, reloads, without_size_stamp};
 
 pub(crate) fn of_id(id: &Id) -> ObjectRef {
     ObjectRef::new(&id.group, &id.kind, &id.name)
@@ -25,6 +27,17 @@ pub(crate) struct Transition<'a> {
 
 impl<'a> Transition<'a> {
     pub fn new(old: impl Iterator<Item = Value>, new: &'a [Object], namespace: &str, minor: Minor) -> Transition<'a> {
+        Transition::beside(old, new, Vec::new(), namespace, minor)
+    }
+
+    /// Like [`Transition::new`], if some of the old objects stay as they are. They count for the risks, and have no outcome.
+    pub fn beside(
+        old: impl Iterator<Item = Value>,
+        new: &'a [Object],
+        staying: Vec<Value>,
+        namespace: &str,
+        minor: Minor,
+    ) -> Transition<'a> {
         let mut transition = Transition { diff: Diff::default(), objects: new, namespace: namespace.to_owned(), minor };
         let mut old: Vec<_> = old
             .filter(|value| !is_carried_values(value))
@@ -32,8 +45,13 @@ impl<'a> Transition<'a> {
             .collect();
         let new = new.iter().filter(|object| !is_carried_values(&object.value));
         let mut new: Vec<_> = new.map(|object| transition.object(object.value.clone(), &object.template)).collect();
+        let stays: BTreeSet<ObjectRef> = staying.iter().map(ObjectRef::of).collect();
+        let staying = staying.into_iter().filter(|value| !is_carried_values(value));
+        new.extend(staying.map(|value| transition.object(value, "the cluster")));
         diff::complete_namespaces(&mut old, &mut new, namespace);
         transition.diff = assess(old, new, minor).0;
+        transition.diff.outcomes.retain(|outcome| !stays.contains(&of_id(&outcome.id)));
+        transition.diff.restarts.retain(|restart| !stays.contains(&of_id(&restart.workload)));
         let lost = transition.diff.claims.iter().filter(|claims| claims.fate == Fate::Lost).map(|claims| diff::Risk {
             stake: Stake::Data,
             object: claims.cause.clone(),
@@ -47,7 +65,7 @@ impl<'a> Transition<'a> {
 
     fn object(&self, value: Value, origin: &str) -> diff::Object {
         let (reloads, origin) = (reloads(&value), Origin { source: Source::new(origin, ""), span: None });
-        diff::Object { reloads, ..diff::Object::new(value, origin, &self.namespace, self.minor) }
+        diff::Object { reloads, ..diff::Object::new(without_size_stamp(value), origin, &self.namespace, self.minor) }
     }
 
     /// Returns what happens to a StatefulSet that is orphaned and made again.

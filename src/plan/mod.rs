@@ -10,6 +10,7 @@ mod failover;
 pub(crate) mod folder;
 pub(crate) mod format;
 mod kind;
+mod observed;
 mod page;
 mod pins;
 mod restore;
@@ -32,6 +33,7 @@ pub(crate) use edge::{Transition, of_id};
 pub(crate) use failover::{Failover, failover};
 pub(crate) use kind::released::{controllers, kraft};
 pub(crate) use kind::scaling::rebalance;
+pub(crate) use observed::with_sizes_of;
 pub(crate) use page::{PAGE, summary, visible_lines};
 pub(crate) use restore::{Snapshots, restore};
 pub(crate) use side::{Saved, Side, file_key};
@@ -41,6 +43,7 @@ pub(crate) use takeover::{Release, takeover};
 const UNPLANNABLE: &str = "cannot-plan";
 
 /// What all plans need beside values.
+#[derive(Clone, Copy)]
 pub(crate) struct Request<'a> {
     pub templates: &'a Templates,
     pub exceptions: &'a Exceptions,

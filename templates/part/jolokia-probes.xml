@@ -7,6 +7,10 @@
   <commands/>
   <allow>
     <mbean>
+      <name>kafka.cluster:type=Partition,name=AtMinIsr,topic=*,partition=*</name>
+      <attribute mode="read">Value</attribute>
+    </mbean>
+    <mbean>
       <name>kafka.controller:type=KafkaController,name=*</name>
       <attribute mode="read">Value</attribute>
     </mbean>
@@ -32,6 +36,10 @@
     </mbean>
     <mbean>
       <name>kafka.server:type=KafkaServer,name=ClusterId</name>
+      <attribute mode="read">Value</attribute>
+    </mbean>
+    <mbean>
+      <name>kafka.server:type=MetadataLoader,name=CurrentMetadataVersion</name>
       <attribute mode="read">Value</attribute>
     </mbean>
     <mbean>

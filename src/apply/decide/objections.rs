@@ -1,4 +1,4 @@
-//! The objections to a leg. Each is measured in the cluster just before the leg, because other tools and people act too.
+//! The objections to a stage. Each is measured in the cluster just before the stage, because other tools and people act too.
 //!
 //! The cluster must look like the folder before, and the change must have no risk that the plan does not know. An action can add
 //! preconditions of its own, and can take over objects that would otherwise be refused: see [`Replacements`] and [`of_action`].
@@ -8,26 +8,28 @@ use std::collections::BTreeSet;
 use kube_verdict::diff::Risk;
 use serde_json::Value;
 
-use super::inventory::{Inventory, is_node_set, label, values_of};
-use super::record::Record;
-use super::risks::{DELETE_PVC, FOREIGN_OBJECT, JOBS_WITHOUT_RETURN, OTHER_OWNER, Objection, UNEXPECTED_STATE};
-use super::route::Leg;
-use super::{Error, Result, listed, shortened};
+use super::downgrade::is_decided_by_kafka;
+use super::route::StageRun;
+use super::staging::JOBS_WITHOUT_RETURN;
+use super::{has_ended, pvcs};
+use crate::apply::look::Snapshot;
+use crate::apply::look::inventory::{Inventory, is_node_set, label, values_of};
+use crate::apply::store::record::Record;
+use crate::apply::{Error, Result, listed, shortened};
+use crate::change::accept::Objection;
+use crate::change::risks::RiskName;
 use crate::cluster::ObjectRef;
 use crate::manifest::json::text;
 use crate::model::resolved::STAGE_LABEL;
 use crate::observe::owner;
-use crate::plan::format::{Action, Edge, RESTORED_FROM, revision};
+use crate::plan::format::{Action, RESTORED_FROM, revision};
 use crate::plan::{Transition, of_id};
 
-/// `cpgen diff` warns of Jobs that `kubectl apply` leaves. `cpgen apply` prunes them.
-const PRUNED: &str = "leftover-job";
-
-/// A leg, and the cluster just before it.
+/// A stage, and the cluster just before it.
 pub struct Situation<'s> {
-    pub leg: &'s Leg<'s>,
+    pub stage: &'s StageRun,
     pub inventory: &'s Inventory<'s>,
-    /// What applying the folder of the leg would do.
+    /// What applying the folder of the stage would do.
     pub transition: Transition<'s>,
     pub replacements: Replacements,
 }
@@ -50,13 +52,13 @@ impl Replacements {
 }
 
 impl<'s> Situation<'s> {
-    pub fn new(leg: &'s Leg, inventory: &'s Inventory) -> Situation<'s> {
-        let transition = inventory.compare(leg.previous(), leg.wanted());
+    pub fn new(stage: &'s StageRun, inventory: &'s Inventory) -> Situation<'s> {
+        let transition = inventory.compare(stage.previous(), stage.wanted());
         let refused: BTreeSet<ObjectRef> = refused(&transition).collect();
         let mut replacements = Replacements::default();
         // An earlier run may have replaced them already.
         let is_foreign = |name: &&ObjectRef| inventory.is_foreign(name);
-        for action in leg.edge.actions.iter().take_while(|action| !matches!(action, Action::Apply { .. })) {
+        for action in stage.edge.actions.iter().take_while(|action| !matches!(action, Action::Apply { .. })) {
             match action {
                 Action::OrphanStatefulSet { name } => {
                     replacements.orphaned.extend(refused.get(&ObjectRef::stateful_set(name)).cloned());
@@ -70,21 +72,21 @@ impl<'s> Situation<'s> {
                 _ => {}
             }
         }
-        Situation { leg, inventory, transition, replacements }
+        Situation { stage, inventory, transition, replacements }
     }
 
     /// True if an earlier run has applied the folder, and with it a Job that still runs. The Job of a backup has scaled the
     /// StatefulSets to 0 then, and nothing else may start them.
     pub fn is_job_in_charge(&self) -> bool {
-        let is_applied = |stage: &str| {
-            let applies = |action: &Action| matches!(action, Action::Apply { except } if !except.iter().any(|later| later == stage));
-            self.leg.edge.actions.iter().any(applies)
-                && !values_of(self.leg.previous()).any(|object| label(object, STAGE_LABEL) == Some(stage))
+        let is_applied = |name: &str| {
+            let applies = |action: &Action| matches!(action, Action::Apply { except } if !except.iter().any(|later| later == name));
+            self.stage.edge.actions.iter().any(applies)
+                && !values_of(self.stage.previous()).any(|object| label(object, STAGE_LABEL) == Some(name))
         };
-        let jobs = values_of(self.leg.wanted()).filter(|job| label(job, STAGE_LABEL).is_some_and(is_applied));
+        let jobs = values_of(self.stage.wanted()).filter(|job| label(job, STAGE_LABEL).is_some_and(is_applied));
         let mut live =
             jobs.filter(|job| job["kind"] == "Job").filter_map(|job| self.inventory.get(&ObjectRef::of(job)));
-        self.leg.has_begun && live.any(|job| !super::steps::has_ended(job))
+        self.stage.has_begun && live.any(|job| !has_ended(job))
     }
 
     /// Returns the risks of the change that the plan does not know.
@@ -93,10 +95,11 @@ impl<'s> Situation<'s> {
         self.transition.diff.risks.iter().filter(move |risk| {
             let name = of_id(&risk.object);
             let is_known =
-                self.leg.edge.risks.iter().any(|known| known.rule == risk.rule && known.object == name.to_string());
+                self.stage.edge.risks.iter().any(|known| known.rule == risk.rule && known.object == name.to_string());
             // The scripts of a chart hide its settings from `diff`. The plan has compared them.
             let is_compared = name.is_stateful_set() && self.replacements.adopted.contains(&name);
-            !is_known && !is_compared && !is_job_in_charge && risk.rule != PRUNED
+            let counts = is_own_risk(&RiskName::new(risk.rule), &name.to_string(), self.stage, self.inventory.snapshot);
+            !is_known && !is_compared && !is_job_in_charge && counts
         })
     }
 }
@@ -105,41 +108,43 @@ fn refused<'t>(transition: &'t Transition) -> impl Iterator<Item = ObjectRef> + 
     transition.diff.outcomes.iter().filter(|outcome| !outcome.refusals.is_empty()).map(|outcome| of_id(&outcome.id))
 }
 
-/// Returns the objections that the plan knows, so that the user hears of them before the first leg.
-pub fn planned(edge: &Edge) -> Vec<Objection> {
-    let open = edge.risks.iter().filter(|risk| !risk.handled && risk.rule != PRUNED);
-    let risks = open.map(|risk| Objection::new(&risk.rule, format!("{}: {}", risk.object, risk.sentence)));
+/// False for a risk of `cpgen diff` that is none here: cpgen prunes the Jobs that `kubectl apply` leaves, and it asks Kafka
+/// about an older version.
+fn is_own_risk(risk: &RiskName, object: &str, stage: &StageRun, snapshot: &Snapshot) -> bool {
+    *risk != RiskName::LEFTOVER_JOB && !is_decided_by_kafka(risk, object, stage.wanted(), snapshot)
+}
+
+/// Returns the objections that the plan knows, so that the user hears of them before the first stage.
+pub fn planned(stage: &StageRun, snapshot: &Snapshot) -> Vec<Objection> {
+    let edge = &stage.edge;
+    let open = edge.risks.iter().filter(|risk| !risk.handled).map(|risk| (RiskName::new(&risk.rule), risk));
+    let open = open.filter(|(name, risk)| is_own_risk(name, &risk.object, stage, snapshot));
+    let risks = open.map(|(name, risk)| Objection::about(name, &risk.object, &risk.sentence));
     let deletions = edge.actions.iter().filter_map(|action| match action {
         Action::DeletePvcs { names } => {
-            Some(Objection::new(DELETE_PVC, format!("{} are deleted with their data", listed(names))))
+            Some(Objection::new(RiskName::DELETE_PVC, format!("{} are deleted with their data", listed(names))))
         }
         _ => None,
     });
     risks.chain(deletions).collect()
 }
 
-/// Returns an objection for each tool that would undo the run.
-pub fn owners(inventory: &Inventory) -> Vec<Objection> {
-    owners_beside(inventory, None)
-}
-
-/// Like [`owners`], without the tool that waits for the run.
-pub fn owners_beside(inventory: &Inventory, waiting: Option<owner::Tool>) -> Vec<Objection> {
-    let workloads = inventory.own().filter(|object| ["StatefulSet", "Deployment"].contains(&text(object, "/kind")));
+/// Returns an objection for each tool that would undo the run, except for the one that is `waiting` for it.
+pub fn owners(snapshot: &Snapshot, waiting: Option<owner::Tool>) -> Vec<Objection> {
     let objection = |owner| {
         let text = format!(
             "{owner} owns this platform, and its next sync or upgrade undoes this run, even in the middle of a stage; make the \
              change through that tool, or suspend the tool until it has the same values"
         );
-        Objection::new(OTHER_OWNER, text)
+        Objection::new(RiskName::OTHER_OWNER, text)
     };
-    owner::of(workloads).into_iter().filter(|owner| Some(owner.tool) != waiting).map(objection).collect()
+    owner::of(snapshot.workloads()).into_iter().filter(|owner| Some(owner.tool) != waiting).map(objection).collect()
 }
 
 /// Returns the objects outside the platform that [`objections`] needs to see.
-pub fn needs(leg: &Leg) -> Vec<ObjectRef> {
+pub fn needs(stage: &StageRun) -> Vec<ObjectRef> {
     let mut names = Vec::new();
-    for action in &leg.edge.actions {
+    for action in &stage.edge.actions {
         match action {
             Action::RestorePvcs { objects, snapshots } => {
                 names.extend(objects.iter().map(ObjectRef::of).chain(snapshots.keys().map(|name| snapshot(name))));
@@ -148,25 +153,26 @@ pub fn needs(leg: &Leg) -> Vec<ObjectRef> {
             _ => {}
         }
     }
-    if jobs_without_return(leg).next().is_some() {
-        names.extend(first_pvcs(leg));
+    if jobs_without_return(stage).next().is_some() {
+        names.extend(first_pvcs(stage));
     }
     names
 }
 
-/// Returns the objections to a leg, or an error if accepting would not help.
+/// Returns the objections to a stage, or an error if accepting would not help.
 pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objection>> {
-    let Situation { leg, inventory, replacements, .. } = situation;
+    let Situation { stage, inventory, replacements, .. } = situation;
     let mut objections = points_of_no_return(situation, record);
-    let differences = if leg.expects_from { inventory.differences(leg.previous()) } else { Vec::new() };
+    objections.extend(pvcs::orphaned(inventory.snapshot, stage.wanted()));
+    let differences = if stage.expects_from { inventory.differences(stage.previous()) } else { Vec::new() };
     if !differences.is_empty() {
         let text = format!(
             "the cluster differs from {}, so this stage would also change {}; somebody may have applied other values, \
              edited these objects, or used another version of cpgen",
-            leg.from,
+            stage.from,
             shortened(&differences)
         );
-        objections.push(Objection::new(UNEXPECTED_STATE, text));
+        objections.push(Objection::new(RiskName::UNEXPECTED_STATE, text));
     }
     let is_given = |name: &ObjectRef| replacements.adopted.contains(name) || replacements.contains(name);
     let foreign: Vec<_> =
@@ -176,13 +182,14 @@ pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objectio
             "the run would overwrite these objects, which do not belong to this platform: {}",
             shortened(&foreign)
         );
-        objections.push(Objection::new(FOREIGN_OBJECT, text));
+        objections.push(Objection::new(RiskName::FOREIGN_OBJECT, text));
     }
-    for action in &leg.edge.actions {
+    for action in &stage.edge.actions {
         objections.extend(of_action(action, situation)?);
     }
     objections.extend(situation.surprises().map(|risk| {
-        Objection::new(risk.rule, format!("{}: {}\n  instead: {}", of_id(&risk.object), risk.sentence, risk.instead))
+        let objection = Objection::about(RiskName::new(risk.rule), &of_id(&risk.object).to_string(), &risk.sentence);
+        objection.with_advice(format!("instead: {}", risk.instead))
     }));
     match refused(&situation.transition).find(|name| !replacements.contains(name)) {
         Some(name) => Err(Error::Stopped(format!(
@@ -194,43 +201,45 @@ pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objectio
 
 /// Iterates over the Jobs of the folder that cannot be undone, each with its entry in [`JOBS_WITHOUT_RETURN`].
 pub fn jobs_without_return<'p>(
-    leg: &Leg<'p>,
+    stage: &'p StageRun,
 ) -> impl Iterator<Item = (&'p Value, (&'static str, &'static str, &'static str))> {
     let entry = |job: &'p Value| {
         Some((job, JOBS_WITHOUT_RETURN.into_iter().find(|entry| label(job, STAGE_LABEL) == Some(entry.0))?))
     };
-    values_of(leg.wanted()).filter(|object| object["kind"] == "Job").filter_map(entry)
+    values_of(stage.wanted()).filter(|object| object["kind"] == "Job").filter_map(entry)
 }
 
 /// Returns the first PVC of each StatefulSet of nodes.
-fn first_pvcs(leg: &Leg) -> Vec<ObjectRef> {
+fn first_pvcs(stage: &StageRun) -> Vec<ObjectRef> {
     let pvc = |set: &Value| {
         let claim = set.pointer("/spec/volumeClaimTemplates/0/metadata/name")?.as_str()?;
         Some(ObjectRef::pvc(&format!("{claim}-{}-0", text(set, "/metadata/name"))))
     };
-    values_of(leg.wanted()).filter(|object| is_node_set(object)).filter_map(pvc).collect()
+    values_of(stage.wanted()).filter(|object| is_node_set(object)).filter_map(pvc).collect()
 }
 
 fn points_of_no_return(situation: &Situation, record: &Record) -> Vec<Objection> {
-    let Situation { leg, inventory, .. } = situation;
+    let Situation { stage, inventory, .. } = situation;
     let mut objections = Vec::new();
-    if let Some(stage) = leg.no_return.filter(|_| !leg.has_begun) {
-        let text = format!("{} is a point of no return. {}", stage.edge.folder, stage.rollback.note());
-        objections.push(Objection::new(stage.name(), text));
+    if let Some(last) = stage.no_return.as_ref().filter(|_| !stage.has_begun) {
+        let text = format!("{} is a point of no return. {}", last.edge.folder, last.rollback.note());
+        objections.push(Objection::new(RiskName::new(last.name()), text));
     }
     // A new cluster is formatted as the Job would leave it.
-    let is_new =
-        !inventory.own().any(is_node_set) && first_pvcs(leg).iter().all(|name| found(inventory, name).is_none());
-    for (job, (stage, name, effect)) in jobs_without_return(leg).filter(|_| !is_new && !leg.is_rollback) {
+    let is_new = !inventory.snapshot.workloads().any(is_node_set)
+        && first_pvcs(stage).iter().all(|name| inventory.snapshot.find(name).is_none());
+    for (job, (job_label, name, effect)) in jobs_without_return(stage).filter(|_| !is_new && !stage.is_rollback) {
         // The Job expires, and its ConfigMap stays. If either is there for this version, somebody has started it before.
         let version = label(job, "app.kubernetes.io/version");
         let is_same = |live: &Value| {
-            label(live, STAGE_LABEL) == Some(stage) && label(live, "app.kubernetes.io/version") == version
+            label(live, STAGE_LABEL) == Some(job_label) && label(live, "app.kubernetes.io/version") == version
         };
         let is_passed = inventory.own().any(is_same) || record.objects.contains(&ObjectRef::of(job));
-        if !is_passed && !objections.iter().any(|objection| objection.name == name) {
-            objections
-                .push(Objection::new(name, format!("{} is a point of no return: it {effect}", ObjectRef::of(job))));
+        if !is_passed && !objections.iter().any(|objection| objection.risk == *name) {
+            objections.push(Objection::new(
+                RiskName::new(name),
+                format!("{} is a point of no return: it {effect}", ObjectRef::of(job)),
+            ));
         }
     }
     objections
@@ -240,30 +249,23 @@ fn snapshot(name: &str) -> ObjectRef {
     ObjectRef::new("snapshot.storage.k8s.io", "VolumeSnapshot", name)
 }
 
-/// Returns an object of the observation, also one of [`needs`].
-pub fn found<'o>(inventory: &Inventory<'o>, name: &ObjectRef) -> Option<&'o Value> {
-    let observation = inventory.observation;
-    let is_it = |object: &&Value| object["metadata"]["name"] == name.name.as_str() && ObjectRef::of(object) == *name;
-    observation.claims.iter().chain(&observation.objects).find(is_it)
-}
-
 /// Checks the preconditions of one action.
 fn of_action(action: &Action, situation: &Situation) -> Result<Vec<Objection>> {
-    let Situation { leg, inventory, replacements, .. } = situation;
+    let Situation { stage, inventory, replacements, .. } = situation;
     match action {
         Action::TakeOver { objects, revisions } => {
             let has_changed = |name: &&ObjectRef| revisions.get(*name) != inventory.get(name).map(revision).as_ref();
             let sets = objects.iter().filter(|name| name.is_stateful_set() && replacements.adopted.contains(name));
             let text =
                 |name| format!("{name} has changed since the plan has read it; run the import and the plan again");
-            Ok(sets.filter(has_changed).map(|name| Objection::new(UNEXPECTED_STATE, text(name))).collect())
+            Ok(sets.filter(has_changed).map(|name| Objection::new(RiskName::UNEXPECTED_STATE, text(name))).collect())
         }
         Action::RestorePvcs { objects, snapshots } => {
             let origin = |object: &Value| object["metadata"]["annotations"][RESTORED_FROM].clone();
             for object in objects {
                 let (name, may_exist) =
-                    (ObjectRef::of(object), leg.has_begun || object["kind"] != "PersistentVolumeClaim");
-                if found(inventory, &name).is_some_and(|live| !may_exist || origin(live) != origin(object)) {
+                    (ObjectRef::of(object), stage.has_begun || object["kind"] != "PersistentVolumeClaim");
+                if inventory.snapshot.find(&name).is_some_and(|live| !may_exist || origin(live) != origin(object)) {
                     return Err(Error::Stopped(format!(
                         "{name} exists, and a restore overwrites nothing; restore into another namespace first. Some storage \
                          keeps snapshots inside their volume: before you delete the PVCs here, set \
@@ -274,7 +276,7 @@ fn of_action(action: &Action, situation: &Situation) -> Result<Vec<Objection>> {
             for (name, uid) in snapshots {
                 let is_ready =
                     |live: &Value| text(live, "/metadata/uid") == uid && live["status"]["readyToUse"] == true;
-                if !found(inventory, &snapshot(name)).is_some_and(is_ready) {
+                if !inventory.snapshot.find(&snapshot(name)).is_some_and(is_ready) {
                     return Err(Error::Stopped(format!(
                         "the VolumeSnapshot {name} is gone or not ready; if the storage still has it, plan with --copy-snapshots"
                     )));

@@ -2,65 +2,95 @@
 //!
 //! 1. Choose the revision. Without a number, that is the latest one that has run, other than the one that runs. An unfinished
 //!    rollback keeps its choice, so that the same command continues it.
-//! 2. Refuse if a later revision has passed a point of no return, or if another program has since.
+//! 2. Refuse if a later revision has passed a point of no return, or if another program has since. If that is
+//!    unknown, object.
 //! 3. Object if users get revoked access back. The plan itself names the topics that it deletes.
 //! 4. Go on as `cpgen apply -f` does with these values.
 
 use kube_verdict::pod::items;
 use serde_json::Value;
 
-use super::inventory::values_of;
-use super::live::{NEEDS_FILES, Provisioned, carried_reference, numbered, side_of};
-use super::revisions::points_between;
-use super::risks::Objection;
-use super::session::Session;
-use super::{Error, Result, listed, requirements};
+use super::Checks;
+use super::course::{Chooser, Way};
+use crate::apply::look::inventory::values_of;
+use crate::apply::store::revisions::{NEEDS_FILES, numbered, points_between, side_of};
+use crate::apply::store::running::{Provisioned, carried_side};
+use crate::apply::{Error, Result, listed};
+use crate::change::accept::Objection;
 use crate::change::plain;
-use crate::change::risks::REVIVED_USER;
-use crate::observe::history::{self, Revision};
-use crate::pipeline::carried;
+use crate::change::risks::RiskName;
+use crate::observe::history::Revision;
 use crate::plan::{self, Side};
 
-impl Session<'_> {
+impl Chooser<'_> {
     /// `has_files` is true if the command line has templates or exceptions.
-    pub(super) fn roll_back_to(&mut self, number: Option<u64>, has_files: bool) -> Result<()> {
-        let revisions = history::read(self.kubectl, self.namespace, self.platform)?;
-        let carried = self.kubectl.get(self.namespace, &[carried_reference(self.platform)])?.pop();
-        let is_overtaken = !self.record.is_current(carried.as_ref());
+    pub fn for_revision(
+        &mut self,
+        revisions: &[Revision],
+        number: Option<u64>,
+        has_files: bool,
+        is_overtaken: bool,
+    ) -> Result<Way> {
         let target = match number {
-            Some(number) => numbered(&revisions, number)?,
-            None => previous(&revisions, is_overtaken, self.record.unfinished().is_some())?,
+            Some(number) => numbered(revisions, number)?,
+            None => previous(revisions, is_overtaken, self.record().unfinished().is_some())?,
         };
         let side = side_of(target)?;
         if target.needs_files && !has_files {
             return Err(Error::Usage(format!("revision {}: {NEEDS_FILES}; pass the same flags", target.number)));
         }
-        let later = revisions.iter().filter(|later| later.number > target.number);
-        let mut passed: Vec<String> = later
+        self.check_points_of_no_return(revisions, target, &side, is_overtaken)?;
+        self.note(format!("rolling back to revision {}", target.number));
+        let checked = plan::render(&side, self.inputs.rendering)?;
+        let objects = checked.objects();
+        (self.course.rollback_to, self.course.checks) = (Some(target.number), Checks::of_cluster(objects));
+        self.course.checks.require(objects);
+        let running = Provisioned::of(&self.inputs.snapshot.objects);
+        self.course.objections.extend(revived_users(&running, &Provisioned::of(values_of(objects))));
+        // What the revision accepts was reviewed for another change, so it does not count.
+        self.for_values(&side, objects)
+    }
+
+    fn check_points_of_no_return(
+        &mut self,
+        revisions: &[Revision],
+        target: &Revision,
+        side: &Side,
+        is_overtaken: bool,
+    ) -> Result<()> {
+        let snapshot = self.inputs.snapshot;
+        let later = || revisions.iter().filter(|later| later.number > target.number);
+        let mut passed: Vec<String> = later()
             .flat_map(|later| later.passed.iter().map(move |name| format!("`{name}` in revision {}", later.number)))
             .collect();
-        if let Some(tree) = carried.filter(|_| is_overtaken).and_then(|map| carried::open(&map, &side.tree).ok()) {
-            let names = points_between(&side, &Side { tree, files: side.files.clone() }, self.request);
-            passed.extend(names.iter().map(|name| format!("`{name}` in the values that another program has applied")));
+        let mut is_unknown = later().any(|later| later.may_have_passed);
+        if is_overtaken {
+            let applied = carried_side(snapshot, side).ok();
+            let names = applied.and_then(|applied| points_between(side, &applied, self.inputs.rendering));
+            is_unknown |= names.is_none();
+            passed.extend(
+                names.iter().flatten().map(|name| format!("`{name}` in the values that another program has applied")),
+            );
         }
         if !passed.is_empty() {
             return Err(Error::Stopped(format!(
-                "revision {0} is before a point of no return: {1}. To undo other changes, edit what `cpgen show values --live` \
-                 prints, and apply it",
+                "revision {} is before a point of no return: {}. To undo other changes, edit what `cpgen show values --live \
+                 --name {} -n {}` prints, and apply it",
                 target.number,
-                listed(&passed)
+                listed(&passed),
+                snapshot.platform,
+                snapshot.namespace
             )));
         }
-        self.console.say(format!("rolling back to revision {}", target.number));
-        self.rollback_to = Some(target.number);
-        let checked = plan::render(&side, self.request)?;
-        let objects = checked.objects();
-        self.check_cluster(objects)?;
-        requirements::check(self.kubectl, self.namespace, objects, &mut self.console)?;
-        let observation = self.survey(objects)?;
-        self.console
-            .object(revived_users(&Provisioned::of(&observation.objects), &Provisioned::of(values_of(objects))));
-        self.bring_to(&side, objects, &observation)
+        if is_unknown {
+            let text = format!(
+                "another program has applied other values since revision {}, and cpgen cannot tell whether these have passed a \
+                 point of no return",
+                target.number
+            );
+            self.course.objections.push(Objection::new(RiskName::UNEXPECTED_STATE, text));
+        }
+        Ok(())
     }
 }
 
@@ -99,5 +129,5 @@ fn revived_users(running: &Provisioned, target: &Provisioned) -> Option<Objectio
         "the rollback restores logins or ACLs that newer values have revoked, for these users: {}",
         listed(&names)
     );
-    (!names.is_empty()).then(|| Objection::new(REVIVED_USER, text))
+    (!names.is_empty()).then(|| Objection::new(RiskName::REVIVED_USER, text))
 }

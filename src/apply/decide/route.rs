@@ -1,4 +1,4 @@
-//! Which legs of a plan remain, forward or back. A leg is one edge between two folders.
+//! The tasks of a run. For a plan, these are the stages that remain, forward or back.
 //!
 //! A plan is at its start, or in a stage with a [`State`]:
 //!
@@ -11,26 +11,75 @@
 //!
 //! - A stage that is `Running` runs again as a whole, because each of its steps can be repeated.
 //! - Forward, no stage is left out, except drills, which change nothing.
-//! - A rollback that has begun must end before the plan goes forward again. It stops at the first stage that has none.
+//! - A rollback stops at the first stage that has none.
+//! - A stage that is half rolled back goes forward again at once, because its rollback may be what cannot end. Only a rollback
+//!   with a detour, such as that of a migration, has to end first.
+
+use std::sync::Arc;
 
 use kube_verdict::pod::pod_template;
 
-use super::inventory::{Inventory, values_of};
-use super::record::{Progress, State};
-use super::{Error, Folders, LoadedPlan, Result};
+use super::objections;
+use crate::apply::look::Needs;
+use crate::apply::look::inventory::{Inventory, values_of};
+use crate::apply::store::record::{Progress, State};
+use crate::apply::store::revisions::Span;
+use crate::apply::{Error, Folders, LoadedPlan, Result};
 use crate::manifest::Object;
 use crate::plan::format::{Edge, Rollback, Stage};
-use crate::plan::{Saved, summary};
+use crate::plan::{Saved, Side, summary};
 
 /// The stage that a cluster is in, by its position. `None` is the start.
 pub type Position = Option<(usize, State)>;
 
-/// One edge, with all that decides how it is crossed.
-pub struct Leg<'p> {
-    pub folders: &'p Folders,
-    pub edge: &'p Edge,
-    /// The folder that it starts from. Without a plan, that is not among `folders` unless its values are known.
-    pub from: &'p str,
+#[derive(Default)]
+pub struct Route {
+    /// What the user reads before the first task.
+    pub introduction: String,
+    pub tasks: Vec<Task>,
+    pub ending: Ending,
+    /// The values that the user wants, if they are known.
+    pub target: Option<Side>,
+    /// How the user keeps the newer version, if Kafka allows no way back. Empty if no command does that.
+    pub way_forward: String,
+}
+
+/// A part of a run that is decided, shown and approved as a whole.
+pub enum Task {
+    Stage(Box<StageRun>),
+    /// Runs the Job of a drill among these objects. The record does not learn of it.
+    Drill(Vec<Object>),
+    /// Cancels the moves of an abandoned plan, if no stage has done so.
+    CancelMoves,
+    Restart(Option<String>),
+    Uninstall {
+        deletes_pvcs: bool,
+    },
+}
+
+/// What holds after the last task.
+#[derive(Default, PartialEq)]
+pub enum Ending {
+    /// The cluster is as the user has asked.
+    #[default]
+    Complete,
+    /// The goal is not reached yet, and the next course depends on the cluster.
+    ChooseAgain,
+    /// A stage stays in effect, which does no harm.
+    Stays(String),
+    /// Only a new plan undoes a stage.
+    Blocked(String),
+    /// A stage is a point of no return.
+    NoReturn(String),
+}
+
+/// The way from one folder of manifests to another: a stage, a part of its rollback, or a change without a plan.
+#[derive(Default)]
+pub struct StageRun {
+    pub folders: Arc<Folders>,
+    pub edge: Edge,
+    /// The folder that it starts from. Without a plan, that is empty unless its values are known.
+    pub from: String,
     /// What the user reads first.
     pub heading: String,
     /// True if the cluster must look like `from`. After a kill it may be further.
@@ -41,43 +90,75 @@ pub struct Leg<'p> {
     pub is_staged: bool,
     pub is_rollback: bool,
     /// Its stage, if that is a point of no return.
-    pub no_return: Option<&'p Stage>,
+    pub no_return: Option<Stage>,
     /// The values before and after it, if they are known.
-    pub values: [Option<&'p Saved>; 2],
+    pub values: [Option<Saved>; 2],
     /// What the record says while it runs, and when it is complete.
     pub progress: [Option<Progress>; 2],
 }
 
-impl<'p> Leg<'p> {
-    pub fn folder(&self, name: &str) -> &'p [Object] {
+impl StageRun {
+    pub fn folder(&self, name: &str) -> &[Object] {
         self.folders.get(name).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the objects that it leads to.
-    pub fn wanted(&self) -> &'p [Object] {
+    pub fn wanted(&self) -> &[Object] {
         self.folder(&self.edge.folder)
     }
 
-    pub fn previous(&self) -> &'p [Object] {
-        self.folder(self.from)
+    pub fn previous(&self) -> &[Object] {
+        self.folder(&self.from)
     }
 }
 
-pub struct Route<'p> {
-    /// What the user reads before the first leg.
-    pub introduction: String,
-    pub legs: Vec<Leg<'p>>,
-    pub ending: Ending,
+impl From<StageRun> for Task {
+    fn from(stage: StageRun) -> Task {
+        Task::Stage(Box::new(stage))
+    }
 }
 
-/// What holds after the last leg.
-pub enum Ending {
-    /// The cluster is as the user has asked.
-    Complete,
-    /// A stage stays in effect, which does no harm.
-    Stays(String),
-    /// A stage has no rollback.
-    Blocked(String),
+impl Task {
+    pub fn stage(&self) -> Option<&StageRun> {
+        if let Task::Stage(stage) = self { Some(stage) } else { None }
+    }
+
+    pub fn needs(&self) -> Needs<'_> {
+        match self {
+            Task::Stage(stage) => {
+                Needs { wanted: stage.wanted(), others: objections::needs(stage), ..Needs::default() }
+            }
+            Task::Drill(_) | Task::CancelMoves => Needs::default(),
+            Task::Restart(_) => Needs { health: true, ..Needs::default() },
+            Task::Uninstall { .. } => Needs { surroundings: true, ..Needs::default() },
+        }
+    }
+}
+
+impl Route {
+    pub fn of(task: impl Into<Task>) -> Route {
+        Route { tasks: vec![task.into()], ..Route::default() }
+    }
+
+    pub fn stages(&self) -> impl DoubleEndedIterator<Item = &StageRun> {
+        self.tasks.iter().filter_map(Task::stage)
+    }
+
+    /// Returns what the history notes of it.
+    pub fn span(&self, rollback_to: Option<u64>) -> Option<Span<'_>> {
+        let (first, last) = (self.stages().next()?, self.stages().next_back()?);
+        let start = (!first.has_begun && !first.is_rollback).then(|| (first.previous(), first.values[0].as_ref()));
+        Some(Span { start, end: (last.wanted(), last.values[1].as_ref()), rollback_to })
+    }
+
+    /// True if both have the same stages of the same plan, between the same values.
+    pub fn is_same(&self, other: &Route) -> bool {
+        fn identity(stage: &StageRun) -> impl PartialEq {
+            let plan = stage.progress[0].as_ref().map(|progress| &progress.plan);
+            (&stage.from, &stage.edge.folder, plan, stage.has_begun, &stage.values)
+        }
+        self.ending == other.ending && self.stages().map(identity).eq(other.stages().map(identity))
+    }
 }
 
 /// Returns where the cluster is. `recorded` is the progress of this plan, if the record has it.
@@ -94,19 +175,14 @@ pub fn locate(plan: &LoadedPlan, recorded: Option<&Progress>, inventory: &Invent
     plan.plan.stages.iter().position(|stage| looks_like(&stage.edge.folder)).map(|position| (position, State::Running))
 }
 
-fn leg<'p>(plan: &'p LoadedPlan, from: &'p str, edge: &'p Edge) -> Leg<'p> {
-    Leg {
-        folders: &plan.folders,
-        edge,
-        from,
-        heading: String::new(),
-        expects_from: false,
-        has_begun: false,
+fn stage_run(plan: &LoadedPlan, from: &str, edge: &Edge) -> StageRun {
+    StageRun {
+        folders: plan.folders.clone(),
+        edge: edge.clone(),
+        from: from.to_owned(),
         is_staged: plan.plan.stages.len() > 1,
-        is_rollback: false,
-        no_return: None,
-        values: [plan.values.get(from), plan.values.get(&edge.folder)],
-        progress: [None, None],
+        values: [from, &edge.folder].map(|folder| plan.values.get(folder).cloned()),
+        ..StageRun::default()
     }
 }
 
@@ -119,25 +195,30 @@ fn at(plan: &LoadedPlan, progress: &Progress, folder: &str, state: State) -> Opt
 }
 
 /// Returns the stages that remain, or the one that is named. Without `expects_start`, the cluster may differ from the start.
-pub fn forward<'p>(
-    loaded: &'p LoadedPlan,
+pub fn forward(
+    loaded: &LoadedPlan,
     progress: &Progress,
     position: Position,
     only: Option<usize>,
     expects_start: bool,
-) -> Result<Route<'p>> {
+) -> Result<Route> {
     let plan = &loaded.plan;
     let name = |position: usize| plan.stages.get(position).map_or("none", |stage| &stage.edge.folder);
     let (next, is_resumed) = match position {
         None => (0, false),
         Some((position, State::Running | State::Ended)) => (position, true),
         Some((position, State::Complete)) => (position + 1, false),
-        Some((position, State::RollingBack(_))) => {
-            let folder = name(position);
-            return Err(Error::Stopped(format!(
-                "{folder} is half rolled back; finish that rollback first, by running the same command with --rollback"
-            )));
-        }
+        Some((latest, State::RollingBack(_))) => match plan.stages[latest].rollback.edges() {
+            [edge] if edge.folder == plan.before(latest) => (latest, true),
+            _ => {
+                let introduction = format!("{} is half rolled back, and that rollback has to end first", name(latest));
+                return Ok(Route {
+                    introduction,
+                    ending: Ending::ChooseAgain,
+                    ..back(loaded, progress, position, Some(latest))?
+                });
+            }
+        },
     };
     let first = only.unwrap_or(next);
     if first < next || !plan.stages[next..first].iter().all(|stage| stage.is_drill) {
@@ -146,38 +227,33 @@ pub fn forward<'p>(
     let stages = &plan.stages[first..only.map_or(plan.stages.len(), |only| only + 1)];
     // A platform that only visits an external Kafka need not have been applied.
     let has_pods = values_of(loaded.objects(&plan.start)).any(|object| pod_template(object).is_some());
-    let stage_leg = |(position, stage): (usize, &'p Stage)| {
+    let run = |(position, stage): (usize, &Stage)| {
         let (folder, has_begun) = (&stage.edge.folder, is_resumed && position == next);
         // The cluster is still where the drills that are left out would have started.
         let from = if position == first { next } else { position };
         let end = if position + 1 == plan.stages.len() { State::Ended } else { State::Complete };
-        let mut leg = Leg {
+        let mut run = StageRun {
             expects_from: !has_begun && (from > 0 || expects_start && has_pods),
             has_begun,
-            no_return: matches!(stage.rollback, Rollback::None { .. }).then_some(stage),
+            no_return: matches!(stage.rollback, Rollback::None { .. }).then(|| stage.clone()),
             progress: [State::Running, end].map(|state| at(loaded, progress, folder, state)),
-            ..leg(loaded, plan.before(from), &stage.edge)
+            ..stage_run(loaded, plan.before(from), &stage.edge)
         };
-        if leg.is_staged {
-            leg.heading = format!("\n{folder}: {}\n  {}", stage.title, stage.about.replace("**", ""));
+        if run.is_staged {
+            run.heading = format!("\n{folder}: {}\n  {}", stage.title, stage.about.replace("**", ""));
         }
-        leg
+        Task::from(run)
     };
     let verb = if first > 0 || is_resumed { "continuing with" } else { "the plan has" };
-    let introduction = match plan.stages.len() {
-        1 => String::new(),
-        _ => format!("{verb} these stages:\n{}", summary(stages).trim_end()),
-    };
-    Ok(Route { introduction, legs: (first..).zip(stages).map(stage_leg).collect(), ending: Ending::Complete })
+    let turn = position.filter(|(_, state)| matches!(state, State::RollingBack(_)));
+    let turn = turn.map(|_| format!("another run was rolling back {}, and this one goes forward again", name(next)));
+    let list = (plan.stages.len() > 1).then(|| format!("{verb} these stages:\n{}", summary(stages).trim_end()));
+    let introduction = Vec::from_iter(turn.into_iter().chain(list)).join("\n");
+    Ok(Route { introduction, tasks: (first..).zip(stages).map(run).collect(), ..Route::default() })
 }
 
 /// Returns the rollbacks of the stages that have run, the latest first, or that of the one that is named.
-pub fn back<'p>(
-    loaded: &'p LoadedPlan,
-    progress: &Progress,
-    position: Position,
-    only: Option<usize>,
-) -> Result<Route<'p>> {
+pub fn back(loaded: &LoadedPlan, progress: &Progress, position: Position, only: Option<usize>) -> Result<Route> {
     let plan = &loaded.plan;
     let Some((latest, mut state)) = position else {
         let reason = "there is nothing to roll back: no stage of this plan is applied in the cluster";
@@ -189,16 +265,16 @@ pub fn back<'p>(
             "only the latest stage can be rolled back, and the cluster is at {folder}"
         )));
     }
-    let mut route = Route { introduction: String::new(), legs: Vec::new(), ending: Ending::Complete };
+    let mut route = Route { way_forward: progress.command.clone(), ..Route::default() };
     let mut position = Some(latest);
     while let Some(current) = position {
         let Stage { edge: Edge { folder, .. }, rollback, .. } = &plan.stages[current];
         let Some(end) = rollback.edges().last().map(|edge| &edge.folder) else {
             let reason = format!("{folder} is not rolled back. {}", rollback.note());
-            route.ending = if matches!(rollback, Rollback::Stays { .. }) {
-                Ending::Stays(reason)
-            } else {
-                Ending::Blocked(reason)
+            route.ending = match rollback {
+                Rollback::Stays { .. } => Ending::Stays(reason),
+                Rollback::None { .. } => Ending::NoReturn(reason),
+                Rollback::Edges { .. } | Rollback::Replan { .. } => Ending::Blocked(reason),
             };
             break;
         };
@@ -213,14 +289,14 @@ pub fn back<'p>(
                 None => at(loaded, progress, end, State::Ended),
             };
             let heading = format!("\nrolling back {folder} to {end}. {}", rollback.note());
-            route.legs.push(Leg {
+            route.tasks.push(Task::from(StageRun {
                 heading: if number == done { heading.trim_end().to_owned() } else { String::new() },
                 // Days may have passed since the plan has ended.
                 expects_from: state == State::Ended && number == 0,
                 is_rollback: true,
                 progress: [at(loaded, progress, folder, State::RollingBack(number)), after],
-                ..leg(loaded, from, edge)
-            });
+                ..stage_run(loaded, from, edge)
+            }));
         }
         (position, state) = (position.filter(|_| only.is_none()), State::Complete);
     }

@@ -1,21 +1,25 @@
 //! Which stages the change of one platform needs, and what they do to its risks.
 //!
-//! Without a runner the change is applied at once, so all its risks stay, and only their advice changes. With a runner the risks
+//! Without a runner or `cpgen apply`, the change is applied at once, so all its risks stay, and only their advice changes. With a runner the risks
 //! are those of the plan. A point of no return is a risk either way.
 
 use std::collections::HashSet;
 
 use kube_verdict::diff::{Diff, Id, Object, Outcome, Refusal, Risk, Stake, Status};
-use kube_verdict::source::Severity;
-use kube_verdict::verdict::Exceptions;
+use kube_verdict::source::{Findings, Severity};
 
-use crate::apply::risks::JOBS_WITHOUT_RETURN;
 use crate::change::is_plannable;
-use crate::change::risks::{is_avoidable, registered};
+use crate::change::risks::{RiskName, is_avoidable, registered};
 use crate::model::resolved::STAGE_LABEL;
 use crate::plan::format::{self, Action, Plan, Rollback};
-use crate::plan::{self, Request, Side, of_id};
-use crate::render::Templates;
+use crate::plan::{self, Request, Side, Written, of_id};
+
+/// The Jobs that values render and that cannot be undone: their label `cpgen.dev/stage`, the name that accepts them, and what
+/// they do. The name is that of the stage which runs the Job in a plan.
+pub const JOBS_WITHOUT_RETURN: [(&str, &str, &str); 2] = [
+    ("metadata-version", "metadata", "raises the metadata version, which older versions of Kafka do not understand"),
+    ("quorum-upgrade", "quorum-upgrade", "makes the quorum dynamic, and Kafka cannot make it static again"),
+];
 
 /// What the user does about a change that stages make safe.
 const IN_STAGES: &str =
@@ -30,38 +34,41 @@ pub enum Stages {
     Unknown,
 }
 
-/// Returns `None` if the change of one platform can be applied at once. `accepted` has the names for [`Request::accepted`].
-pub fn needed(diff: &Diff, sides: Option<[&Side; 2]>, accepted: &[String]) -> Option<Stages> {
+/// Returns `None` if the change of one platform can be applied at once, and the plan if it had to make one.
+pub fn needed(diff: &Diff, sides: Option<[&Side; 2]>, request: &Request) -> (Option<Stages>, Option<Written>) {
     let is_needed = is_plannable(diff);
     let changes_pods = |outcome: &Outcome| {
         outcome.status == Status::Changed && ["StatefulSet", "Deployment"].contains(&outcome.id.kind.as_str())
     };
     // Planning renders the platform many times, and most changes are only of topics.
     if !is_needed && !diff.outcomes.iter().any(changes_pods) && jobs_without_return(diff).next().is_none() {
-        return None;
+        return (None, None);
     }
-    let Some([old, new]) = sides else { return is_needed.then_some(Stages::Unknown) };
-    let (templates, exceptions) = (&Templates::default(), &Exceptions::new(env!("CARGO_PKG_NAME")));
-    let request = Request { templates, exceptions, accepted, cleans_up: false };
-    match plan::change(old, new, &request) {
-        Ok(written) if written.plan.has_stages() => Some(Stages::Planned(written.plan)),
+    let Some([old, new]) = sides else { return (is_needed.then_some(Stages::Unknown), None) };
+    let planned = plan::change(old, new, request);
+    let stages = match &planned {
+        Ok(written) if written.plan.has_stages() => Some(Stages::Planned(written.plan.clone())),
         // The carried values lack the topics, whose replicas may need a stage.
         Ok(_) => is_needed.then_some(Stages::Unknown),
         Err(_) if !is_needed => None,
         // They also lack what may be secret, and the exceptions.
-        Err(_) if [old, new].iter().any(|side| plan::render(side, &request).is_err()) => Some(Stages::Unknown),
-        Err(findings) => {
-            let error = findings.into_iter().find(|finding| finding.severity == Severity::Error);
-            Some(Stages::Refused(error.map(|error| format!("{}; {}", error.sentence, error.fix)).unwrap_or_default()))
-        }
-    }
+        Err(_) if [old, new].iter().any(|side| plan::render(side, request).is_err()) => Some(Stages::Unknown),
+        Err(findings) => Some(Stages::Refused(first_error(findings))),
+    };
+    (stages, planned.ok())
+}
+
+fn first_error(findings: &Findings) -> String {
+    let error = findings.clone().into_iter().find(|finding| finding.severity == Severity::Error);
+    error.map(|error| format!("{}; {}", error.sentence, error.fix)).unwrap_or_default()
 }
 
 /// Rewrites the risks and refusals of a platform's change for which there is a plan.
 pub fn follow(diff: &mut Diff, plan: &Plan, has_runner: bool) {
     let planned = || plan.stages.iter().flat_map(|stage| &stage.edge.risks);
     // The runner prunes the Jobs that `kubectl apply` would leave.
-    let open: Vec<&format::Risk> = planned().filter(|risk| !risk.handled && risk.rule != "leftover-job").collect();
+    let open: Vec<&format::Risk> =
+        planned().filter(|risk| !risk.handled && RiskName::LEFTOVER_JOB != *risk.rule).collect();
     let is_avoided = |risk: &Risk| {
         let is_handled =
             is_avoidable(risk.rule) || planned().any(|planned| planned.rule == risk.rule && planned.handled);

@@ -1,19 +1,192 @@
-//! What `cpgen uninstall` removes, in which order, and what would go with it unasked.
+//! The decision about `cpgen uninstall`.
+//!
+//! 1. Refuse if Kubernetes would delete a PVC or a Secret along with the platform.
+//! 2. Delete one [`Wave`] after another, each when the pods of the one before are gone. The nodes of a wave first learn that all of
+//!    them stop, so that their preStop hooks do not wait for each other.
+//! 3. Delete the PVCs if the user has asked for it, and then the history and the record.
+//!
+//! The record goes last, and each step can be repeated, so the same command continues after a kill.
 
 use std::collections::BTreeSet;
 
 use kube_verdict::pod::items;
 use serde_json::Value;
 
-use super::inventory::label;
-use crate::cluster::{ObjectRef, Outline};
+use super::checks::terminating;
+use super::interference::{Effect, deletion};
+use super::steps::kept_line;
+use super::{Decision, Standing, Step, objections, pvcs};
+use crate::apply::look::inventory::{Inventory, Ownership, is_protected, label};
+use crate::apply::look::{Snapshot, absence, secrets_of};
+use crate::apply::store::record::Record;
+use crate::apply::{Error, Result, listed, shortened};
+use crate::change::accept::Objection;
+use crate::change::risks::RiskName;
+use crate::cluster::{Cascade, ObjectRef, Outline, references};
+use crate::manifest::is_runner;
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::pod;
+use crate::observe::rollout::pods_of;
+
+/// What an uninstall finds.
+struct Removal<'s> {
+    snapshot: &'s Snapshot,
+    objects: Vec<&'s Value>,
+    /// The pods that go with these objects.
+    pods: Vec<&'s Value>,
+    /// The PVCs of the platform that are deleted, and those that stay.
+    deleted_claims: Vec<&'s Value>,
+    staying_claims: Vec<&'s Value>,
+    /// The objects that would be deleted without their keep annotation.
+    kept: Vec<&'s Value>,
+    strangers: Vec<ObjectRef>,
+}
+
+pub fn decide(deletes_pvcs: bool, standing: &Standing, snapshot: &Snapshot) -> Result<Decision> {
+    let removal = Removal::new(deletes_pvcs, standing, snapshot);
+    let Removal { objects, pods, deleted_claims, staying_claims, kept, .. } = &removal;
+    if [objects, pods, deleted_claims, staying_claims, kept].iter().all(|list| list.is_empty())
+        && snapshot.bookkeeping.is_empty()
+    {
+        return Err(absence(snapshot));
+    }
+    let lost = removal.casualties();
+    if !lost.is_empty() {
+        let lost = lost.join(". ");
+        return Err(Error::Stopped(format!(
+            "Kubernetes would delete PVCs or Secrets with the platform, so nothing is removed: {lost}"
+        )));
+    }
+    Ok(Decision {
+        objections: removal.objections(),
+        description: removal.description(),
+        question: Some(format!("Remove {} from namespace {}?", snapshot.platform, snapshot.namespace)),
+        steps: removal.steps(),
+        ..Decision::empty(standing)
+    })
+}
+
+pub fn effects(deletes_pvcs: bool, standing: &Standing, snapshot: &Snapshot) -> BTreeSet<Effect> {
+    let removal = Removal::new(deletes_pvcs, standing, snapshot);
+    let orphans = removal.pods.iter().filter(|pod| is_orphan(pod));
+    let deleted =
+        removal.objects.iter().chain(&removal.deleted_claims).chain(orphans).copied().chain(&snapshot.bookkeeping);
+    let dangers = removal.objections().into_iter().filter(|one| one.risk != RiskName::DELETE_PVC).map(|one| one.text);
+    let dangers = dangers.chain(removal.casualties()).map(|text| ("the platform".to_owned(), text));
+    deleted.map(deletion).chain(dangers).collect()
+}
+
+fn is_orphan(pod: &Value) -> bool {
+    !pod::label(pod, "statefulset.kubernetes.io/pod-name").is_empty() && pod::creator(pod).0.is_empty()
+}
+
+fn names(objects: &[&Value]) -> Vec<String> {
+    objects.iter().map(|object| pod::name(object).to_owned()).collect()
+}
+
+impl<'s> Removal<'s> {
+    fn new(deletes_pvcs: bool, standing: &Standing, snapshot: &'s Snapshot) -> Removal<'s> {
+        // The record lacks what another program has applied since.
+        let inventory = Inventory::new(snapshot, &Ownership { trusts_labels: true, ..standing.ownership.clone() }, &[]);
+        let all: Vec<&Value> =
+            inventory.own().chain(snapshot.objects.iter().filter(|object| is_runner(object))).collect();
+        let (mut kept, objects): (Vec<&Value>, Vec<&Value>) = all.iter().partition(|object| is_protected(object));
+        let goes = |pod: &&Value| {
+            let is_selected = |object: &&Value| !pods_of(object, std::slice::from_ref(*pod)).is_empty();
+            // A killed run may have left pods without their StatefulSet.
+            pod::is_stopping(pod)
+                || is_orphan(pod)
+                || objects.iter().filter(|object| object["spec"]["template"].is_object()).any(is_selected)
+        };
+        let pods = snapshot.pods.iter().filter(goes).collect();
+        let in_use = kept.iter().filter(|object| object["kind"] == "StatefulSet").flat_map(|set| pvcs::by_pod(set));
+        let in_use: BTreeSet<String> = in_use.flat_map(|(_, claims)| claims).collect();
+        let own_claims = snapshot.claims.iter().filter(|claim| is_own_claim(claim, &snapshot.platform, &all));
+        let (deleted_claims, staying_claims): (Vec<&Value>, Vec<&Value>) =
+            own_claims.partition(|claim| deletes_pvcs && !is_protected(claim) && !in_use.contains(pod::name(claim)));
+        kept.extend(staying_claims.iter().filter(|claim| deletes_pvcs && is_protected(claim)));
+        Removal { snapshot, objects, pods, deleted_claims, staying_claims, kept, strangers: inventory.strangers }
+    }
+
+    /// Returns a sentence for each PVC and Secret that would go unasked.
+    fn casualties(&self) -> Vec<String> {
+        // A generic ephemeral volume is made to go with its pod.
+        let ephemeral = self.pods.iter().flat_map(|pod| {
+            let volumes = items(&pod["spec"], "volumes").filter(|volume| volume["ephemeral"].is_object());
+            volumes.map(|volume| format!("{}-{}", pod::name(pod), text(volume, "/name")))
+        });
+        let going: BTreeSet<String> = ephemeral.chain(names(&self.deleted_claims)).collect();
+        let staying: Vec<&Value> =
+            self.snapshot.claims.iter().filter(|claim| !going.contains(pod::name(claim))).collect();
+        let secrets = self.snapshot.secrets.as_deref().unwrap_or_default();
+        casualties(&[&self.objects[..], &self.pods].concat(), &staying, secrets, &self.snapshot.platform)
+    }
+
+    fn objections(&self) -> Vec<Objection> {
+        let mut all = objections::owners(self.snapshot, None);
+        if self.snapshot.secrets.is_none() {
+            let text = "you may not get Secrets, so cpgen cannot tell whether one belongs to an object that it deletes";
+            all.push(Objection::new(RiskName::UNCHECKED_REQUIREMENT, text));
+        }
+        all.extend(self.staying_claims.iter().filter(|_| !self.pods.is_empty()).filter_map(|claim| terminating(claim)));
+        if !self.deleted_claims.is_empty() {
+            let text = format!("these PVCs are deleted with their data: {}", listed(&names(&self.deleted_claims)));
+            all.push(Objection::new(RiskName::DELETE_PVC, text));
+        }
+        all
+    }
+
+    fn description(&self) -> Vec<String> {
+        let Removal { snapshot, objects, .. } = self;
+        let used = secrets_of(objects.iter().copied());
+        let secrets =
+            snapshot.secrets.iter().flatten().map(|secret| secret.name.as_str()).filter(|name| used.contains(name));
+        let lists = [
+            (
+                "delete",
+                listed(&Vec::from_iter(objects.iter().copied().chain(&snapshot.bookkeeping).map(ObjectRef::of))),
+            ),
+            ("left alone, because cpgen has not applied them", shortened(&self.strangers)),
+            ("left alone, because you may not list them", listed(&Vec::from_iter(&snapshot.forbidden))),
+            ("these PVCs stay", listed(&names(&self.staying_claims))),
+            ("these Secrets stay", listed(&Vec::from_iter(secrets))),
+        ];
+        let lists =
+            lists.iter().filter(|(_, names)| !names.is_empty()).map(|(heading, names)| format!("  {heading}: {names}"));
+        let mut lines: Vec<String> = lists.chain(kept_line(&references(&self.kept))).collect();
+        let has_policy = objects.iter().any(|object| object["kind"] == "ValidatingAdmissionPolicy");
+        if !has_policy && objects.iter().any(|object| is_scale_guard(object)) {
+            lines.push(
+                "  the cluster-wide policy of the scale guard stays, and has no effect without its ConfigMap"
+                    .to_owned(),
+            );
+        }
+        lines
+    }
+
+    fn steps(&self) -> Vec<Step> {
+        let remove = |objects: &[&Value]| Step::Remove(references(objects), Cascade::Background);
+        let mut steps = vec![pvcs::stale_marks(self.snapshot)];
+        for wave in Wave::ALL {
+            let [objects, pods] = [&self.objects, &self.pods]
+                .map(|all| Vec::from_iter(all.iter().copied().filter(|object| Wave::of(object) == wave)));
+            let running = pods.iter().copied().filter(|pod| !pod::is_stopping(pod));
+            steps.push(Step::AnnounceStop(running.clone().filter(|_| wave != Wave::Clients).cloned().collect()));
+            steps.extend(pods.first().map(|_| Step::Say(format!("  stopping {}", shortened(&names(&pods))))));
+            steps.push(remove(&Vec::from_iter(objects.into_iter().chain(running.filter(|pod| is_orphan(pod))))));
+            steps.push(Step::WaitUntilGone(pods.into_iter().cloned().collect()));
+        }
+        let is_record = |object: &&Value| ObjectRef::of(object) == Record::reference(&self.snapshot.platform);
+        let (record, revisions): (Vec<&Value>, Vec<&Value>) = self.snapshot.bookkeeping.iter().partition(is_record);
+        steps.extend([remove(&self.deleted_claims), remove(&revisions), remove(&record), Step::Verify]);
+        steps
+    }
+}
 
 /// Each wave needs the later ones to stop: a broker asks its controllers or ZooKeeper for leave.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Wave {
+enum Wave {
     Clients,
     Brokers,
     Controllers,
@@ -22,9 +195,9 @@ pub enum Wave {
 }
 
 impl Wave {
-    pub const ALL: [Wave; 5] = [Wave::Clients, Wave::Brokers, Wave::Controllers, Wave::Zookeeper, Wave::Rest];
+    const ALL: [Wave; 5] = [Wave::Clients, Wave::Brokers, Wave::Controllers, Wave::Zookeeper, Wave::Rest];
 
-    pub fn of(object: &Value) -> Wave {
+    fn of(object: &Value) -> Wave {
         let pod = object["spec"].get("template").unwrap_or(object);
         match (text(object, "/kind"), pod::component(object)) {
             ("StatefulSet" | "Pod", "kafka" | "kraft") if pod::is_controller(pod) => Wave::Controllers,
@@ -38,12 +211,12 @@ impl Wave {
 }
 
 /// The scale guard refuses to delete a StatefulSet while this ConfigMap exists.
-pub fn is_scale_guard(object: &Value) -> bool {
+fn is_scale_guard(object: &Value) -> bool {
     object["kind"] == "ConfigMap" && pod::name(object).ends_with("-operations-guard")
 }
 
 /// True if a PVC has the platform's label, or the name that one of its StatefulSets gives.
-pub fn is_own_claim(claim: &Value, platform: &str, objects: &[&Value]) -> bool {
+fn is_own_claim(claim: &Value, platform: &str, objects: &[&Value]) -> bool {
     let stem =
         pod::name(claim).rsplit_once('-').filter(|(_, ordinal)| ordinal.parse::<u32>().is_ok()).map(|(stem, _)| stem);
     let makes_it = |set: &&Value| {
@@ -53,22 +226,8 @@ pub fn is_own_claim(claim: &Value, platform: &str, objects: &[&Value]) -> bool {
     label(claim, PLATFORM_LABEL).map_or_else(|| objects.iter().any(makes_it), |owner| owner == platform)
 }
 
-/// Adds the names of the Secrets that an object refers to.
-pub fn add_secrets<'v>(value: &'v Value, names: &mut BTreeSet<&'v str>) {
-    match value {
-        Value::Array(list) => list.iter().for_each(|item| add_secrets(item, names)),
-        Value::Object(map) => {
-            let references =
-                ["secret", "secretRef", "secretKeyRef"].iter().filter_map(|key| map.get(*key)?.get("name"));
-            names.extend(references.chain(map.get("secretName")).filter_map(Value::as_str));
-            map.values().for_each(|inner| add_secrets(inner, names));
-        }
-        _ => {}
-    }
-}
-
 /// Returns a sentence for each PVC and Secret that Kubernetes would delete with `removed`. Those of `claims` are to stay.
-pub fn casualties(removed: &[&Value], claims: &[&Value], secrets: &[Outline], platform: &str) -> Vec<String> {
+fn casualties(removed: &[&Value], claims: &[&Value], secrets: &[Outline], platform: &str) -> Vec<String> {
     let owner = |uid: &str| {
         removed.iter().find(|object| text(object, "/metadata/uid") == uid).map(|object| ObjectRef::of(object))
     };

@@ -1,116 +1,264 @@
-//! Executes steps. It decides nothing.
+//! Executes the steps of a decision. It decides nothing.
+//!
+//! Before each step that writes, it passes a [`Gate`], at which the run looks again. It keeps the snapshot of the decision up to
+//! date with its own writes, so that the run can tell them from those of others, and deletes only the UIDs that it has there.
+
+mod pods;
+mod wait;
+
+use std::cell::Cell;
+use std::collections::BTreeSet;
 
 use kube_verdict::text::Quantity;
 use serde_json::{Value, json};
 
-use super::fields::{Manifests, handed_over};
+use super::decide::{Decision, Step, has_ended};
+use super::look::fields::{Manifests, handed_over};
+use super::look::inventory::is_deleted;
+use super::look::{Snapshot, unless_forbidden};
 use super::session::Session;
-use super::steps::{Step, has_ended};
-use super::{Result, listed, shortened};
-use crate::cluster::{ApplyMode, Cascade, ErrorKind, ObjectRef, Patch};
+use super::store::Store;
+use super::store::revisions::History;
+use super::{Error, Result, listed, shortened};
+use crate::cluster::{ApplyMode, Cascade, ErrorKind, ObjectRef, Patch, references};
 use crate::manifest::json::text;
+use crate::observe::history::Outcome;
+use wait::Waiter;
 
-impl Session<'_> {
-    /// Executes a step that changes or watches the cluster. The steps that write the record are the loop's.
-    pub(super) fn execute(&mut self, step: &Step, mode: &ApplyMode) -> Result<()> {
-        self.hold()?;
-        self.aftermath = aftermath(step).or(self.aftermath.take());
-        let (kubectl, namespace) = (self.kubectl, self.namespace);
+/// What has to hold before a step. Each gate includes those above it.
+#[derive(Clone, Copy)]
+pub enum Gate<'p> {
+    /// The run has the lock.
+    Lock,
+    /// Nobody has changed an object that the task changes or deletes.
+    Objects,
+    /// The pods that are about to roll would come back.
+    Restarts,
+    /// This pod would come back.
+    Pod(&'p Value),
+}
+
+/// Fails unless a gate is open. It gets the objects as the run expects them.
+pub type Guard<'g> = dyn FnMut(&Snapshot, Gate) -> Result<()> + 'g;
+
+pub struct Executor<'e, 's, 'h> {
+    session: &'e Session<'e>,
+    store: &'e mut Store<'s>,
+    history: &'e mut History<'h>,
+    expected: Snapshot,
+    guard: &'e mut Guard<'e>,
+}
+
+impl<'e, 's, 'h> Executor<'e, 's, 'h> {
+    /// `expected` is the snapshot from which the steps were decided.
+    pub fn new(
+        session: &'e Session<'e>,
+        store: &'e mut Store<'s>,
+        history: &'e mut History<'h>,
+        expected: Snapshot,
+        guard: &'e mut Guard<'e>,
+    ) -> Executor<'e, 's, 'h> {
+        Executor { session, store, history, expected, guard }
+    }
+
+    pub fn run(&mut self, decision: &Decision) -> Result<()> {
+        let waiter = Waiter { session: self.session, way_back: Cell::new(decision.way_back.as_deref()) };
+        for step in &decision.steps {
+            gate(step).map_or_else(|| self.session.hold(), |gate| (self.guard)(&self.expected, gate))?;
+            if let Some(state) = state_during(step) {
+                self.session.if_interrupted(&state, "continues");
+            }
+            self.execute(step, &decision.mode, &waiter)?;
+        }
+        Ok(())
+    }
+
+    fn execute(&mut self, step: &Step, mode: &ApplyMode, waiter: &Waiter) -> Result<()> {
+        let Session { cluster, console, .. } = self.session;
+        let (kubectl, namespace) = (cluster.kubectl, &cluster.namespace);
         match step {
-            Step::HandOver(name, manifests) => self.hand_over(name, *manifests, mode),
-            Step::Rehearse(applied, created) => {
+            Step::Say(text) => console.say(text),
+            Step::Remember(objects) => self.store.remember(objects)?,
+            Step::SaveRecord(record) => self.store.save((**record).clone())?,
+            Step::BeginRevision { is_installation, passed } => self.history.begin(*is_installation, passed)?,
+            Step::CompleteRevision => self.history.end(Outcome::Complete),
+            Step::HandOver { before, after } => self.hand_over(Manifests { before: before.as_ref(), after }, mode)?,
+            Step::Rehearse { applied, created } => {
                 kubectl.apply(namespace, &Vec::from_iter(applied), &ApplyMode { is_dry_run: true, ..mode.clone() })?;
                 // The server validates and admits an object before it finds that the name is taken.
                 created.iter().try_for_each(|object| match kubectl.create(namespace, &[object], true) {
-                    Err(error) if error.kind != ErrorKind::Conflict => Err(error.into()),
+                    Err(error) if error.kind != ErrorKind::Conflict => Err(error),
                     _ => Ok(()),
-                })
+                })?;
             }
-            Step::RunJob(job, objects) => {
-                let job = std::slice::from_ref(job);
-                // One that still runs is that of a run that was killed.
-                if kubectl.get(namespace, job)?.iter().any(|live| has_ended(live) || is_deleted(live)) {
-                    self.remove(job, Cascade::Background)?;
+            Step::RunJob(job, objects) => self.run_job(job, objects, mode, waiter)?,
+            Step::RunAside(job, objects) => {
+                let names = references(&Vec::from_iter(objects));
+                waiter.until_gone(&self.delete(&names, Cascade::Background)?)?;
+                let verdict = self.run_job(job, objects, mode, waiter);
+                self.session.confirm_lock().and_then(|()| self.prune(&names)).and(verdict)?;
+            }
+            Step::PatchPvcs(names, patch) => self.patch_pvcs(names, patch).and_then(|()| waiter.for_pvcs(names))?,
+            Step::MarkPvcs(patches) => {
+                for (name, patch) in patches {
+                    match unless_forbidden(kubectl.patch(namespace, name, &Patch::Merge(patch.clone()))) {
+                        Err(Error::Kubectl(error)) if error.kind == ErrorKind::NotFound => {}
+                        result => drop(result?),
+                    }
                 }
-                kubectl.apply(namespace, &Vec::from_iter(objects), mode)?;
-                self.wait(job, true)
             }
-            Step::PatchPvcs(names, patch) => self.patch_pvcs(names, patch),
-            Step::Remove(names, _) if names.is_empty() => Ok(()),
-            Step::Remove(names, cascade) => {
-                match cascade {
-                    Cascade::Orphan => names
-                        .iter()
-                        .for_each(|name| self.console.say(format!("  recreating {name}; its pods go on running"))),
-                    Cascade::Background => self.console.say(format!("  deleting {}", listed(names))),
-                }
-                self.remove(names, *cascade)
+            Step::Remove(names, cascade) => waiter.until_gone(&self.delete(names, *cascade)?)?,
+            Step::Prune(names) => self.prune(names)?,
+            Step::Create(objects) => kubectl.create(namespace, &Vec::from_iter(objects), false)?,
+            Step::Apply(objects) => self.apply(objects, mode)?,
+            Step::ReplacePods(set) => {
+                pods::replace(waiter, set, &mut |pod| (self.guard)(&self.expected, Gate::Pod(pod)))?
             }
-            Step::Prune(names) => Ok(kubectl.delete(namespace, names, Cascade::Background)?),
-            Step::Create(objects) => {
-                objects.iter().for_each(|object| self.console.say(format!("  creating {}", ObjectRef::of(object))));
-                Ok(kubectl.create(namespace, objects, false)?)
+            Step::Restart(pods) => {
+                pods::restart(waiter, pods, &mut |pod| (self.guard)(&self.expected, Gate::Pod(pod)))?
             }
-            Step::Apply(objects) => Ok(kubectl.apply(namespace, &Vec::from_iter(objects), mode)?),
-            Step::ReplacePods(set) => self.replace_pods(set),
-            Step::Wait(names, needs_all) => self.wait(names, *needs_all),
-            Step::Remember(_) | Step::Begin(_) | Step::Arrive | Step::CancelMoves(_) => Ok(()),
+            Step::AnnounceStop(pods) => pods::announce_stop(self.session, pods)?,
+            Step::Wait(names, needs_all) => waiter.for_rollouts(names, *needs_all)?,
+            Step::WaitUntilGone(pods) => waiter.until_gone(pods)?,
+            // Its gate is all that it does.
+            Step::Verify => {}
+        }
+        Ok(())
+    }
+
+    fn apply(&mut self, objects: &[Value], mode: &ApplyMode) -> Result<()> {
+        let cluster = &self.session.cluster;
+        self.expected.replace(cluster.kubectl.apply_and_read(&cluster.namespace, &Vec::from_iter(objects), mode)?);
+        Ok(())
+    }
+
+    fn run_job(&mut self, job: &ObjectRef, objects: &[Value], mode: &ApplyMode, waiter: &Waiter) -> Result<()> {
+        let job = std::slice::from_ref(job);
+        let live = self.session.cluster.get(job)?;
+        // One that still runs is that of a run that was killed.
+        if live.iter().any(|live| has_ended(live) || is_deleted(live)) {
+            self.expected.replace(live);
+            waiter.until_gone(&self.delete(job, Cascade::Background)?)?;
+            (self.guard)(&self.expected, Gate::Objects)?;
+        }
+        self.apply(objects, mode)?;
+        waiter.for_rollouts(job, true)
+    }
+
+    /// Starts to delete those of the objects that the run has seen, and returns them.
+    fn delete(&mut self, names: &[ObjectRef], cascade: Cascade) -> Result<Vec<Value>> {
+        let seen = self.expected.take(names);
+        delete(self.session, &Vec::from_iter(&seen), cascade).map(|()| seen)
+    }
+
+    /// The record keeps the objects until this has succeeded. An exit code of kubectl is no result.
+    fn prune(&mut self, names: &[ObjectRef]) -> Result<()> {
+        let seen = self.delete(names, Cascade::Background)?;
+        let left = still_there(self.session, &seen)?;
+        match references(&Vec::from_iter(left.iter().filter(|live| !is_deleted(live))))[..] {
+            [] => Ok(()),
+            ref names => Err(Error::Stopped(format!(
+                "kubectl has reported success, but {} is not being deleted; see what `kubectl delete` does here, and {}",
+                shortened(names),
+                self.session.options.repeat()
+            ))),
         }
     }
 
-    /// Deletes objects, and waits until they are gone.
-    pub(super) fn remove(&mut self, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
-        self.hold()?;
-        self.kubectl.delete(self.namespace, names, cascade)?;
-        self.wait_until_gone(names)
-    }
-
-    fn hand_over(&self, name: &ObjectRef, manifests: Manifests, mode: &ApplyMode) -> Result<()> {
+    fn hand_over(&self, manifests: Manifests, mode: &ApplyMode) -> Result<()> {
+        let (cluster, name) = (&self.session.cluster, &ObjectRef::of(manifests.after));
         // A controller may write the status between the read and the patch.
         let mut tries_left = 5;
         loop {
-            let Some(live) = self.kubectl.get(self.namespace, std::slice::from_ref(name))?.pop() else { return Ok(()) };
+            let Some(live) = cluster.get(std::slice::from_ref(name))?.pop() else { return Ok(()) };
             let Some(entries) = handed_over(&live, manifests, mode.manager()) else { return Ok(()) };
             let patch = json!([
                 { "op": "replace", "path": "/metadata/managedFields", "value": entries },
                 { "op": "replace", "path": "/metadata/resourceVersion", "value": live["metadata"]["resourceVersion"] },
             ]);
-            match self.kubectl.patch(self.namespace, name, &Patch::Json(patch)) {
+            match cluster.kubectl.patch(&cluster.namespace, name, &Patch::Json(patch)) {
                 Err(error) if error.kind == ErrorKind::Conflict && tries_left > 0 => tries_left -= 1,
                 result => return Ok(result?),
             }
         }
     }
 
-    fn patch_pvcs(&mut self, names: &[ObjectRef], patch: &Value) -> Result<()> {
+    fn patch_pvcs(&self, names: &[ObjectRef], patch: &Value) -> Result<()> {
         let size = |claim: &Value| Quantity::parse(text(claim, "/spec/resources/requests/storage"));
-        for claim in self.kubectl.get(self.namespace, names)? {
+        let cluster = &self.session.cluster;
+        for claim in cluster.get(names)? {
             let mut own = patch.clone();
             // Somebody may have grown it further by hand.
             if let Some(fields) = own.as_object_mut().filter(|_| size(&claim) >= size(patch)) {
                 fields.shift_remove("spec");
             }
-            self.kubectl.patch(self.namespace, &ObjectRef::of(&claim), &Patch::Merge(own))?;
+            cluster.kubectl.patch(&cluster.namespace, &ObjectRef::of(&claim), &Patch::Merge(own))?;
         }
-        self.wait_for_pvcs(names)
+        Ok(())
     }
 }
 
-pub fn is_deleted(object: &Value) -> bool {
-    object["metadata"]["deletionTimestamp"].is_string()
+/// Starts to delete objects, each only if it still has its UID.
+fn delete(session: &Session, seen: &[&Value], cascade: Cascade) -> Result<()> {
+    let cluster = &session.cluster;
+    cluster.kubectl.delete_seen(&cluster.namespace, seen, cascade).map_err(|error| match error.kind {
+        ErrorKind::Conflict => {
+            Error::Stopped(format!("{error}, so it stays; {} to review the steps again", session.options.repeat()))
+        }
+        _ => error.into(),
+    })
+}
+
+/// Returns the live objects that have the UID of one of `seen`.
+fn still_there(session: &Session, seen: &[Value]) -> Result<Vec<Value>> {
+    let uids: BTreeSet<&str> = seen.iter().map(uid).collect();
+    let mut live = session.cluster.get(&references(&Vec::from_iter(seen)))?;
+    live.retain(|object| uids.contains(uid(object)));
+    Ok(live)
+}
+
+fn uid(object: &Value) -> &str {
+    text(object, "/metadata/uid")
+}
+
+/// `None` for a step that only reads, writes the record, or passes a gate for each pod.
+fn gate(step: &Step) -> Option<Gate<'static>> {
+    match step {
+        Step::Apply(_) | Step::Remove(_, Cascade::Orphan) => Some(Gate::Restarts),
+        Step::RunJob(..)
+        | Step::PatchPvcs(..)
+        | Step::Remove(..)
+        | Step::Prune(_)
+        | Step::AnnounceStop(_)
+        | Step::Verify => Some(Gate::Objects),
+        Step::HandOver { .. } | Step::RunAside(..) | Step::MarkPvcs(_) | Step::Create(_) => Some(Gate::Lock),
+        Step::Say(_)
+        | Step::Remember(_)
+        | Step::SaveRecord(_)
+        | Step::BeginRevision { .. }
+        | Step::CompleteRevision
+        | Step::Rehearse { .. }
+        | Step::ReplacePods(_)
+        | Step::Restart(_)
+        | Step::Wait(..)
+        | Step::WaitUntilGone(_) => None,
+    }
 }
 
 /// Says what holds in the cluster if the run ends during a step. `None` if that is as for the step before.
-fn aftermath(step: &Step) -> Option<String> {
+fn state_during(step: &Step) -> Option<String> {
     match step {
-        Step::RunJob(job, _) => Some(format!("{job} goes on in the cluster, but no later step will start")),
-        Step::Wait(names, _) if !names.is_empty() => {
+        Step::RunJob(job, _) | Step::RunAside(job, _) => {
+            Some(format!("{job} goes on in the cluster, but no later step will start"))
+        }
+        Step::Wait(names, _) => {
             Some(format!("Kubernetes goes on with {}, but no later step will start", shortened(names)))
         }
-        Step::Remove(names, Cascade::Orphan) if !names.is_empty() => Some(format!(
+        Step::Remove(names, Cascade::Orphan) => Some(format!(
             "{} may already be deleted; its pods keep running, but Kubernetes will not replace a pod that is lost",
             listed(names)
         )),
+        Step::Remove(names, Cascade::Background) => Some(format!("Kubernetes goes on deleting {}", shortened(names))),
         Step::ReplacePods(set) => {
             Some(format!("some pods of {set} have not been replaced yet, and Kubernetes will not replace them"))
         }

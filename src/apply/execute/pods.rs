@@ -1,8 +1,10 @@
-//! `cpgen restart`: deletes one pod at a time, by the state of Kafka and not by the clock.
+//! Stops pods: for a restart, for a StatefulSet that does not replace them, and for an uninstall.
 //!
-//! Each turn observes the platform anew, and then waits, or deletes the next of the pods that ran at the start.
+//! A restart goes by the state of Kafka and not by the clock. Each turn observes the platform anew, and then waits, or stops the
+//! next of the pods that ran at the start.
 //!
-//! - A pod that is Ready goes only while [`roll::obstacle`] finds nothing, for it and for the pod before it.
+//! - A pod that is Ready goes only while [`roll::obstacle`] finds nothing, for it and for the pod before it. It is evicted, so that
+//!   its disruption budget counts the pods that a drain stops at the same time.
 //! - A pod that is down at the start goes first and at once. One that runs without being Ready may have the only complete replica,
 //!   so it goes at once only if the user has named it alone.
 //! - The leaders are looked up in each turn, so the pod that leads then is the last.
@@ -11,141 +13,215 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use serde_json::Value;
+use kube_verdict::pod::items;
+use serde_json::{Value, json};
 
-use super::inventory::Inventory;
-use super::risks::Objection;
-use super::session::Session;
-use super::wait::Look;
-use super::{Error, Result, listed, preflight};
-use crate::change::risks::UNHEALTHY;
-use crate::cluster::{Cascade, Exec, ObjectRef};
+use super::wait::{FOLLOW, Look, PAUSE, Waiter, short};
+use super::{delete, uid};
+use crate::apply::decide::lacks_claim;
+use crate::apply::look::inventory::{is_deleted, label};
+use crate::apply::session::Session;
+use crate::apply::{Error, Result};
+use crate::cluster::{Cascade, ErrorKind, Exec, ObjectRef, Patch, Query};
 use crate::manifest::json::text;
-use crate::observe::rollout::Rollout;
-use crate::observe::{self, Health, Observation, Verdict, pod, roll};
+use crate::observe::rollout::{Rollout, has, is_observed, pods_of};
+use crate::observe::{self, pod, reason, roll};
 
-/// The preStop hooks of pools take turns by the clock. That is not needed while one run with the lock stops all pods.
-const END_TURNS: &str = "[ ! -f /etc/cpgen/live/turn ] || : >/tmp/stop";
+/// The preStop hooks of pools take turns by the clock. That is not needed while one run with the lock stops all pods. The hook
+/// still waits while another node is away.
+const END_TURNS: &str = ": >/tmp/turn";
 
 /// The longest time between two looks. No watch reports a change of an ISR.
 const AGAIN: Duration = Duration::from_secs(3);
 
-fn uid(pod: &Value) -> &str {
-    text(pod, "/metadata/uid")
-}
+/// The time for the kubelets to fetch a ConfigMap.
+const NOTICE: Duration = Duration::from_secs(12);
+/// Combined nodes stop after so many seconds. By then the calls of kubectl and the notice are over, and all preStop hooks run.
+const LEAD_SECONDS: i64 = 40;
+/// If the run is killed before it stops the nodes, their hooks protect them again after so many seconds.
+const STOP_SECONDS: i64 = 120;
 
-impl Session<'_> {
-    pub(super) fn restart(&mut self, word: Option<&str>) -> Result<()> {
-        let (observation, health) = self.health()?;
-        let mut pods = roll::chosen(&observation, word);
-        if pods.is_empty() {
-            let components: BTreeSet<&str> = roll::chosen(&observation, None).into_iter().map(pod::component).collect();
-            let (word, components) = (word.unwrap_or("any component"), listed(&Vec::from_iter(components)));
-            return Err(Error::Usage(format!("no pod of {word} runs; name a pod, or one of: {components}")));
-        }
-        roll::sort(&mut pods, &health);
-        self.console.say(health.summary());
-        if health.verdict != Verdict::Healthy {
-            let text = "the platform is not healthy, and a restart can make that worse; if you accept, brokers and controllers still wait for the ISRs and the quorum";
-            self.console.object([Objection::new(UNHEALTHY, text)]);
-        }
-        self.console.object(preflight::owners(&Inventory::new(&observation, &self.terms, &[])));
-        self.console.say(format!("  restart: {}", listed(&Vec::from_iter(pods.iter().map(|pod| pod::name(pod))))));
-        let has_one_broker = roll::chosen(&observation, Some("kafka")).len() == 1;
-        let is_alone = |pod: &&&Value| match pod::component(pod) {
-            "kafka" => has_one_broker,
-            _ => roll::workload_of(&observation, pod).is_some_and(|set| set["spec"]["replicas"] == 1),
-        };
-        let single: Vec<&str> = pods.iter().filter(is_alone).map(|pod| pod::name(pod)).collect();
-        if !single.is_empty() {
-            self.console.say(format!(
-                "  clients will see an outage, because these pods have no second replica: {}",
-                listed(&single)
-            ));
-        }
-        self.console.settle()?;
-        if !self.options.is_dry_run {
-            self.console.confirm("Go on?")?;
-            self.sequel = "the same command starts again with the first pod";
-            self.roll(&pods)?;
-        }
-        self.conclude()
-    }
+/// Fails if a pod would not come back with all that it has.
+type MayStop<'m> = dyn FnMut(&Value) -> Result<()> + 'm;
 
-    fn health(&self) -> Result<(Observation, Health)> {
-        let observation = observe::read(self.kubectl, self.namespace, self.platform)?.ok_or_else(|| self.absence())?;
-        let health = observe::diagnose(&observation);
-        Ok((observation, health))
-    }
-
-    fn roll(&mut self, chosen: &[&Value]) -> Result<()> {
-        let mut remaining: BTreeSet<&str> = chosen.iter().map(|pod| uid(pod)).collect();
-        // A pod that fails during the run is a reason to stop, and not to go on.
-        let is_down = |pod: &&&Value| !pod::is_ready(pod) && (!pod::is_running(pod) || chosen.len() == 1);
-        let was_down: BTreeSet<&str> = chosen.iter().filter(is_down).map(|pod| uid(pod)).collect();
-        let (total, mut stopped, mut why) = (remaining.len() as u64, None::<Value>, String::new());
-        let result = self.until(Some(&self.query(&["pod"])), |session, turn| {
-            // Asking Kafka takes several calls, and is of no use while the pod is away.
-            if let Some(old) = stopped.as_ref().filter(|old| roll::is_node(old) && !turn.explains) {
-                let new = session.kubectl.get(session.namespace, &[ObjectRef::of(old)])?.pop();
-                if new.is_none_or(|new| uid(&new) == uid(old) || !pod::is_ready(&new)) {
-                    return Ok(Look::Waiting { state: remaining.len().to_string(), again: AGAIN });
-                }
+pub fn restart(waiter: &Waiter, chosen: &[Value], may_stop: &mut MayStop) -> Result<()> {
+    let session @ Session { cluster, console, options, .. } = waiter.session;
+    let mut remaining: BTreeSet<&str> = chosen.iter().map(uid).collect();
+    // A pod that fails during the run is a reason to stop, and not to go on.
+    let is_down = |pod: &&Value| !pod::is_ready(pod) && (!pod::is_running(pod) || chosen.len() == 1);
+    let was_down: BTreeSet<&str> = chosen.iter().filter(is_down).map(uid).collect();
+    let (total, mut stopped, mut why) = (remaining.len() as u64, None::<Value>, String::new());
+    let mut stopper = Stopper { session, may_evict: true };
+    let is_complete = waiter.is_complete_in_time(Some(&cluster.query(&["pod"])), |turn| {
+        // Asking Kafka takes several calls, and is of no use while the pod is away.
+        if let Some(old) = stopped.as_ref().filter(|old| roll::is_node(old) && !turn.explains) {
+            let new = cluster.get(&[ObjectRef::of(old)])?.pop();
+            if new.is_none_or(|new| uid(&new) == uid(old) || !pod::is_ready(&new)) {
+                return Ok(Look::Waiting { state: remaining.len().to_string(), again: AGAIN });
             }
-            let (observation, health) = session.health()?;
-            let mut pods: Vec<&Value> = observation.pods.iter().filter(|pod| remaining.contains(uid(pod))).collect();
-            roll::sort(&mut pods, &health);
-            let obstacle = |pod: &Value| roll::obstacle(&observation, &health, pod);
-            let reason = match pods.first() {
-                Some(next) if !pod::is_ready(next) && was_down.contains(uid(next)) => None,
-                next => stopped.iter().chain(next.copied()).find_map(obstacle),
-            };
-            let is_complete = reason.is_none() && pods.is_empty();
-            let is_pending = reason.is_some() && stopped.is_some();
-            let done = (total - pods.len() as u64).saturating_sub(is_pending.into());
-            why = reason.clone().unwrap_or_default();
-            let rollout =
-                Rollout { done, total, text: format!("{done} of {total} restarted"), is_complete, has_failed: false };
-            session.console.show("pods", &rollout, &why);
-            if let Some(next) = pods.first().filter(|_| reason.is_none()) {
-                session.stop(next)?;
+        }
+        let gone = || Error::Stopped(format!("somebody has removed the platform {}", cluster.platform));
+        let observation = observe::read(cluster.kubectl, &cluster.namespace, &cluster.platform)?.ok_or_else(gone)?;
+        let health = observe::diagnose(&observation);
+        let mut pods: Vec<&Value> = observation.pods.iter().filter(|pod| remaining.contains(uid(pod))).collect();
+        roll::sort(&mut pods, &health);
+        let obstacle = |pod: &Value| roll::obstacle(&observation, &health, pod);
+        let mut reason = match pods.first() {
+            Some(next) if !pod::is_ready(next) && was_down.contains(uid(next)) => None,
+            next => stopped.iter().chain(next.copied()).find_map(obstacle),
+        };
+        let is_complete = reason.is_none() && pods.is_empty();
+        let is_pending = reason.is_some() && stopped.is_some();
+        let done = (total - pods.len() as u64).saturating_sub(is_pending.into());
+        let rollout =
+            Rollout { done, total, text: format!("{done} of {total} restarted"), is_complete, has_failed: false };
+        if let Some(next) = pods.first().filter(|_| reason.is_none()) {
+            may_stop(next)?;
+            if stopper.stop(next)? {
                 remaining.remove(uid(next));
                 stopped = Some((*next).clone());
-            }
-            Ok(if is_complete {
-                Look::Complete
             } else {
-                Look::Waiting { state: remaining.len().to_string(), again: AGAIN }
-            })
-        });
-        result.map_err(|error| match error {
-            Error::Stopped(text) if !why.is_empty() => {
-                let cause = text.split(';').next().unwrap_or_default();
-                let status = format!("cpgen status {} -n {}", self.platform, self.namespace);
-                Error::Stopped(format!("{cause}, so no further pod stops: {why}. Run `{status}` for details"))
+                reason = Some(format!(
+                    "the disruption budget of {} allows no eviction now, as during a drain",
+                    pod::name(next)
+                ));
             }
-            other => other,
+        }
+        why = reason.unwrap_or_default();
+        console.show("pods", &rollout, &why);
+        Ok(if is_complete {
+            Look::Complete
+        } else {
+            Look::Waiting { state: remaining.len().to_string(), again: AGAIN }
         })
-    }
+    })?;
+    let (seconds, separator) = (options.idle_timeout.as_secs(), if why.is_empty() { "" } else { ": " });
+    let status = format!("cpgen status {} -n {}", cluster.platform, cluster.namespace);
+    let stalled =
+        format!("no progress for {seconds} s, so no further pod stops{separator}{why}. Run `{status}` for details");
+    if is_complete { Ok(()) } else { Err(Error::Stopped(stalled)) }
+}
 
-    fn stop(&mut self, pod: &Value) -> Result<()> {
-        self.hold()?;
-        self.console.say(format!("  stopping {}", pod::name(pod)));
-        self.aftermath = Some(format!("Kubernetes replaces {}, and no further pod stops", pod::name(pod)));
-        self.kubectl.delete(self.namespace, &[ObjectRef::of(pod)], Cascade::Background)?;
-        // A pod that was not Ready has not passed the checks, so its hook still protects the others.
+struct Stopper<'s> {
+    session: &'s Session<'s>,
+    /// False once the API server has forbidden an eviction.
+    may_evict: bool,
+}
+
+impl Stopper<'_> {
+    /// Returns false if the pod's disruption budget holds it back for now.
+    fn stop(&mut self, pod: &Value) -> Result<bool> {
+        let Session { cluster, console, .. } = self.session;
+        let state = format!("Kubernetes replaces {}, and no further pod stops", pod::name(pod));
+        match (self.may_evict && pod::is_ready(pod)).then(|| cluster.kubectl.evict(&cluster.namespace, pod)) {
+            Some(Ok(true)) => {}
+            Some(Ok(false)) if !self.is_never_evicted(pod) => return Ok(false),
+            Some(Err(error)) if error.kind == ErrorKind::Unavailable && !self.is_never_evicted(pod) => {
+                return Err(error.into());
+            }
+            other => {
+                if other.is_some_and(|result| result.is_err_and(|error| error.kind == ErrorKind::Forbidden)) {
+                    console
+                        .say("not checked: whether a drain stops other pods, because you may not create pods/eviction");
+                    self.may_evict = false;
+                }
+                delete(self.session, &[pod], Cascade::Background)?;
+            }
+        }
+        console.say(format!("  stopping {}", pod::name(pod)));
+        self.session.if_interrupted(&state, "starts again with the first pod");
+        // A pod that was not Ready has not passed the checks, so it waits for its turn.
         if pod::component(pod) == "kafka" && pod::is_ready(pod) {
             let (container, timeout) = (pod::main(pod)["name"].as_str(), Duration::from_secs(10));
+            let (namespace, pod) = (cluster.namespace.as_str(), pod::name(pod));
             // If this fails, the pod only waits for its turn.
-            let _ = self.kubectl.exec(&Exec {
-                namespace: self.namespace,
-                pod: pod::name(pod),
-                container,
-                script: END_TURNS,
-                arguments: &[],
-                timeout,
-            });
+            let _ =
+                cluster.kubectl.exec(&Exec { namespace, pod, container, script: END_TURNS, arguments: &[], timeout });
         }
-        Ok(())
+        Ok(true)
     }
+
+    /// True if the budgets of a pod allow no eviction even while all their pods are healthy.
+    fn is_never_evicted(&self, pod: &Value) -> bool {
+        let cluster = &self.session.cluster;
+        let budgets = cluster.list(&Query::new(Some(&cluster.namespace), &["poddisruptionbudget.policy"]));
+        budgets.is_ok_and(|budgets| roll::is_never_evicted(pod, &budgets))
+    }
+}
+
+/// Writes the files that stopping.sh reads. A changed pod makes its kubelet fetch the ConfigMap at once.
+pub fn announce_stop(session: &Session, pods: &[Value]) -> Result<()> {
+    let Session { cluster, host, .. } = session;
+    let volumes = pods.iter().flat_map(|pod| items(&pod["spec"], "volumes")).filter(|volume| volume["name"] == "live");
+    let maps: BTreeSet<&str> = volumes.filter_map(|volume| volume["configMap"]["name"].as_str()).collect();
+    let second = host.unix_time() + LEAD_SECONDS;
+    let files = json!({ "data": { "stop-at": second.to_string(), "stop-until": (second + STOP_SECONDS).to_string() } });
+    let mark = json!({ "metadata": { "annotations": { "cpgen.dev/stop-at": second.to_string() } } });
+    let maps = maps.into_iter().map(|name| (ObjectRef::new("", "ConfigMap", name), &files));
+    for (name, patch) in maps.chain(pods.iter().map(|pod| (ObjectRef::of(pod), &mark))) {
+        match cluster.kubectl.patch(&cluster.namespace, &name, &Patch::Merge(patch.clone())) {
+            // The hooks then wait until their time limit.
+            Err(error) if [ErrorKind::NotFound, ErrorKind::Forbidden].contains(&error.kind) => {}
+            result => result?,
+        }
+    }
+    host.sleep(NOTICE);
+    Ok(())
+}
+
+/// Deletes the pods that their StatefulSet does not replace, one at a time, each when all others have been available for
+/// `minReadySeconds`. These are the pods that lack a PVC, and with `OnDelete` all old ones.
+pub fn replace(waiter: &Waiter, name: &ObjectRef, may_stop: &mut MayStop) -> Result<()> {
+    let session @ Session { cluster, console, .. } = waiter.session;
+    let mut stable_since: Option<Duration> = None;
+    let mut why = String::new();
+    waiter.until(Some(&cluster.query(&["statefulset.apps"])), |turn| {
+        let Some(set) = cluster.get(std::slice::from_ref(name))?.pop() else {
+            return Ok(Look::Complete);
+        };
+        let Some(revision) = set["status"]["updateRevision"].as_str().filter(|_| is_observed(&set)) else {
+            return Ok(Look::Waiting { state: "starting".to_owned(), again: PAUSE });
+        };
+        // The pods of a takeover lack the label of the platform.
+        let selector = set["spec"]["selector"]["matchLabels"].as_object().into_iter().flatten();
+        let query = selector.fold(Query::new(Some(&cluster.namespace), &["pod"]), |query, (key, value)| {
+            query.label(key, value.as_str())
+        });
+        let pods = cluster.list(&query)?;
+        let (old, is_stable) = old_pods(&set, revision, &pods);
+        stable_since = is_stable.then(|| stable_since.unwrap_or(turn.waited));
+        let total = set["spec"]["replicas"].as_u64().unwrap_or(1);
+        let (done, is_complete) = (total.saturating_sub(old.len() as u64), old.is_empty() && is_stable);
+        let rollout =
+            Rollout { done, total, text: format!("{done} of {total} replaced"), is_complete, has_failed: false };
+        if is_stable {
+            why.clear();
+        } else if turn.explains {
+            why = reason(cluster.kubectl, &set, &pods, &waiter.warnings());
+        }
+        console.show(&short(name), &rollout, &why);
+        let settled = Duration::from_secs(set["spec"]["minReadySeconds"].as_u64().unwrap_or(0));
+        let mut again = stable_since.map_or(FOLLOW, |since| (since + settled).saturating_sub(turn.waited));
+        if let Some(next) = old.first().filter(|_| again.is_zero()) {
+            may_stop(next)?;
+            delete(session, &[next], Cascade::Background)?;
+            (stable_since, again) = (None, FOLLOW);
+        }
+        Ok(if is_complete { Look::Complete } else { Look::Waiting { state: rollout.text, again } })
+    })
+}
+
+/// Returns the pods to replace in their order, and whether the first may go now: all others are up.
+fn old_pods<'v>(set: &Value, revision: &str, pods: &'v [Value]) -> (Vec<&'v Value>, bool) {
+    let own = pods_of(set, pods);
+    let is_manual = set["spec"]["updateStrategy"]["type"] == "OnDelete";
+    let is_old =
+        |pod: &&Value| lacks_claim(set, pod) || is_manual && label(pod, "controller-revision-hash") != Some(revision);
+    let mut old: Vec<&Value> = own.iter().copied().filter(is_old).collect();
+    // One that is down goes first. The controller makes new pods only in the order of their ordinals.
+    old.sort_by_key(|pod| (has(pod, "Ready"), text(pod, "/metadata/name").len(), text(pod, "/metadata/name")));
+    let is_next = |pod: &Value| old.first().is_some_and(|next| std::ptr::eq(*next, pod));
+    let is_stable = own.len() as u64 >= set["spec"]["replicas"].as_u64().unwrap_or(1)
+        && own.iter().all(|pod| !is_deleted(pod) && (has(pod, "Ready") || is_next(pod)));
+    (old, is_stable)
 }

@@ -3,6 +3,7 @@
 //! Each call of kubectl costs about 0.1 s of CPU. So a wait looks at the cluster when a watch reports a change, and otherwise
 //! seldom. It asks why a pod is stuck only after some time without progress, and then less and less often.
 
+use std::cell::Cell;
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
@@ -10,31 +11,30 @@ use kube_verdict::pod::items;
 use kube_verdict::text::Quantity;
 use serde_json::Value;
 
-use super::execute::is_deleted;
-use super::host::TICK;
-use super::inventory::label;
-use super::session::Session;
-use super::steps::lacks_claim;
-use super::{Error, Result};
-use crate::cluster::{Cascade, ErrorKind, Logs, ObjectRef, Query};
+use super::still_there;
+use crate::apply::host::TICK;
+use crate::apply::look::inventory::label;
+use crate::apply::session::Session;
+use crate::apply::{Error, Result};
+use crate::cluster::{ErrorKind, Logs, ObjectRef, Query};
 use crate::manifest::json::text;
-use crate::observe::rollout::{self, Rollout, has, is_observed, pods_of};
+use crate::observe::rollout::{self, Rollout, has, pods_of};
 use crate::observe::{reason, warnings};
 
 /// The least time between two looks.
-const PAUSE: Duration = Duration::from_secs(2);
+pub const PAUSE: Duration = Duration::from_secs(2);
 /// The time without progress after which a wait first asks why. It doubles up to [`RAREST`].
 const EXPLAIN: Duration = Duration::from_secs(30);
 const RAREST: Duration = Duration::from_secs(120);
 /// The longest time between two reads of a Job's log.
-const FOLLOW: Duration = Duration::from_secs(30);
+pub const FOLLOW: Duration = Duration::from_secs(30);
 /// How long the API server may be away.
 const OUTAGE: Duration = Duration::from_secs(60);
 /// After this many restarts of a container, the user hears how to go back.
 const CRASHES: u64 = 3;
 
 /// What one look at the cluster has found.
-pub(super) enum Look {
+pub enum Look {
     Complete,
     /// `state` changes whenever there is progress. The next look is due after `again`, even if the watch reports nothing.
     Waiting {
@@ -45,21 +45,39 @@ pub(super) enum Look {
 
 /// What a look is asked for.
 #[derive(Clone, Copy)]
-pub(super) struct Turn {
+pub struct Turn {
     /// The time since the wait began.
-    waited: Duration,
+    pub waited: Duration,
     /// True if it shall say why there is no progress.
     pub explains: bool,
 }
 
-impl Session<'_> {
-    /// Looks until something is complete. It gives up when nothing has changed for a long time.
-    pub(super) fn until(
-        &mut self,
+pub struct Waiter<'w> {
+    pub session: &'w Session<'w>,
+    /// How the user undoes the change. It is said once, when pods keep crashing.
+    pub way_back: Cell<Option<&'w str>>,
+}
+
+impl Waiter<'_> {
+    /// Looks until something is complete. It fails when nothing has changed for a long time.
+    pub fn until(&self, watched: Option<&Query>, look: impl FnMut(Turn) -> Result<Look>) -> Result<()> {
+        let options = self.session.options;
+        let (seconds, repeat) = (options.idle_timeout.as_secs(), options.repeat());
+        match self.is_complete_in_time(watched, look)? {
+            true => Ok(()),
+            false => Err(Error::Stopped(format!(
+                "no progress for {seconds} s; Kubernetes continues the change; {repeat} to wait again"
+            ))),
+        }
+    }
+
+    /// Like [`Waiter::until`]. It returns false when nothing has changed for a long time.
+    pub fn is_complete_in_time(
+        &self,
         watched: Option<&Query>,
-        mut look: impl FnMut(&mut Self, Turn) -> Result<Look>,
-    ) -> Result<()> {
-        let (host, timeout) = (self.host, self.options.idle_timeout);
+        mut look: impl FnMut(Turn) -> Result<Look>,
+    ) -> Result<bool> {
+        let (host, timeout) = (self.session.host, self.session.options.idle_timeout);
         let begin = host.now();
         let (mut known, mut changed, mut answered) = (None, begin, begin);
         let (mut interval, mut explanation) = (EXPLAIN, begin + EXPLAIN);
@@ -71,18 +89,14 @@ impl Session<'_> {
                 interval = RAREST.min(interval * 2);
                 explanation = now + interval;
             }
-            let again = match self.hold().and_then(|()| look(self, turn)) {
-                Ok(Look::Complete) => break Ok(()),
+            let again = match self.session.hold().and_then(|()| look(turn)) {
+                Ok(Look::Complete) => break Ok(true),
                 Ok(Look::Waiting { state, again }) => {
                     answered = now;
                     if known.as_ref() != Some(&state) {
                         (known, changed, interval, explanation) = (Some(state), now, EXPLAIN, now + EXPLAIN);
                     } else if is_late {
-                        let seconds = timeout.as_secs();
-                        break Err(Error::Stopped(format!(
-                            "no progress for {seconds} s; Kubernetes continues the change; {} to wait again",
-                            self.options.repeat()
-                        )));
+                        break Ok(false);
                     }
                     again
                 }
@@ -98,53 +112,55 @@ impl Session<'_> {
             // A long pause is no outage.
             answered = if is_down { answered } else { host.now() };
         };
-        self.console.end_progress();
+        self.session.console.end_progress();
         result
     }
 
     /// Returns at `due`, or earlier if the watch reports a change or the user presses Ctrl-C.
     fn pause(&self, watched: Option<&Query>, due: Duration) {
-        let earliest = self.host.now() + if watched.is_some() { PAUSE } else { TICK };
+        let earliest = self.session.host.now() + if watched.is_some() { PAUSE } else { TICK };
         let mut has_changed = false;
-        while !self.host.is_interrupted() && (self.host.now() < earliest || self.host.now() < due && !has_changed) {
+        while !self.session.host.is_interrupted()
+            && (self.session.host.now() < earliest || self.session.host.now() < due && !has_changed)
+        {
             match watched {
-                Some(query) => has_changed |= self.kubectl.has_changed(query, TICK),
-                None => self.host.sleep(TICK),
+                Some(query) => has_changed |= self.session.cluster.kubectl.has_changed(query, TICK),
+                None => self.session.host.sleep(TICK),
             }
         }
     }
 
     /// Returns the warnings of the namespace. Without the right to read them, a wait only explains less.
-    fn warnings(&self) -> Vec<Value> {
-        self.list(&warnings(self.namespace)).unwrap_or_default()
+    pub fn warnings(&self) -> Vec<Value> {
+        self.session.cluster.list(&warnings(&self.session.cluster.namespace)).unwrap_or_default()
     }
 
-    fn list(&self, query: &Query) -> Result<Vec<Value>> {
-        Ok(self.kubectl.list(query)?.complete()?)
+    /// Returns the pods of the platform. Without the right to list them, a wait only explains less.
+    fn pods(&self) -> Vec<Value> {
+        let cluster = &self.session.cluster;
+        cluster.list(&cluster.query(&["pod"])).unwrap_or_default()
     }
 
     /// Waits until workloads have rolled out and Jobs are complete. It prints the logs of the Jobs of plans.
-    pub(super) fn wait(&mut self, names: &[ObjectRef], needs_all: bool) -> Result<()> {
+    pub fn for_rollouts(&self, names: &[ObjectRef], needs_all: bool) -> Result<()> {
+        let Session { cluster, console, options, .. } = self.session;
         let kinds: BTreeSet<String> = names.iter().map(ObjectRef::resource).collect();
-        let watched = self.query(&kinds.iter().map(String::as_str).collect::<Vec<_>>());
+        let watched = cluster.query(&kinds.iter().map(String::as_str).collect::<Vec<_>>());
         let mut reasons: HashMap<ObjectRef, (u64, String)> = HashMap::new();
         let mut logs: HashMap<ObjectRef, Log> = HashMap::new();
         // What is complete stays so: a pod that a later fault restarts does not belong to this change.
         let mut open = names.to_vec();
-        self.until(Some(&watched), |session, turn| {
-            let found = session.kubectl.get(session.namespace, &open)?;
+        self.until(Some(&watched), |turn| {
+            let found = cluster.get(&open)?;
             let all: Vec<(ObjectRef, &Value, Rollout)> =
                 found.iter().map(|object| (ObjectRef::of(object), object, rollout::of(object, needs_all))).collect();
             if let Some(gone) = open.iter().find(|name| !all.iter().any(|(found, ..)| found == *name)) {
-                return Err(Error::Stopped(format!(
-                    "{gone} has been deleted; {} to apply it again",
-                    session.options.repeat()
-                )));
+                return Err(Error::Stopped(format!("{gone} has been deleted; {} to apply it again", options.repeat())));
             }
             for (name, job, rollout) in all.iter().filter(|(_, object, _)| is_of_plan(object)) {
                 let log = logs.entry(name.clone()).or_default();
                 if turn.waited >= log.due || rollout.is_complete || rollout.has_failed {
-                    session.follow(job, log);
+                    self.follow(job, log);
                     log.due = turn.waited + (turn.waited / 4).clamp(PAUSE, FOLLOW);
                 }
             }
@@ -155,29 +171,26 @@ impl Session<'_> {
             };
             let stuck: Vec<_> = all.iter().filter(is_stuck).collect();
             if !stuck.is_empty() {
-                let (pods, events) = (session.list(&session.query(&["pod"])).unwrap_or_default(), session.warnings());
+                let (pods, events) = (self.pods(), self.warnings());
                 for (name, object, rollout) in stuck {
-                    reasons.insert(name.clone(), (rollout.done, reason(session.kubectl, object, &pods, &events)));
-                    if object["kind"] != "Job" && pods_of(object, &pods).into_iter().any(has_crashed) {
-                        session
-                            .way_back
-                            .take()
-                            .into_iter()
-                            .for_each(|way| session.console.say(format!("  {name} keeps crashing; to go back, {way}")));
+                    reasons.insert(name.clone(), (rollout.done, reason(cluster.kubectl, object, &pods, &events)));
+                    let keeps_crashing = object["kind"] != "Job" && pods_of(object, &pods).into_iter().any(has_crashed);
+                    if keeps_crashing && let Some(way) = self.way_back.take() {
+                        console.say(format!("  {name} keeps crashing; to go back, {way}"));
                     }
                 }
             }
             for (name, _, rollout) in &all {
                 // A reason is out of date after any progress.
                 let why = reasons.get(name).filter(|(done, _)| *done == rollout.done && !rollout.is_complete);
-                session.console.show(&short(name), rollout, why.map_or("", |(_, why)| why));
+                console.show(&short(name), rollout, why.map_or("", |(_, why)| why));
                 if rollout.has_failed {
                     // Of a runner's log, `cpgen status` shows only the error.
-                    let cause = why.filter(|(_, why)| session.options.is_runner && !why.is_empty());
+                    let cause = why.filter(|(_, why)| options.is_runner && !why.is_empty());
                     let cause = cause.map(|(_, why)| format!(": {why}")).unwrap_or_default();
                     return Err(Error::Stopped(format!(
                         "{name} has failed{cause}; correct the cause, and then {} to try again",
-                        session.options.repeat()
+                        options.repeat()
                     )));
                 }
                 open.retain(|other| other != name || !rollout.is_complete);
@@ -200,68 +213,30 @@ impl Session<'_> {
         // Kubernetes starts another pod only after a failure or a disruption.
         let status = job["status"].to_string();
         if log.pod.is_empty() || log.status != status {
-            let pods = self.list(&self.query(&["pod"])).unwrap_or_default();
+            let pods = self.pods();
             let Some(pod) = pods_of(job, &pods).pop().map(|pod| text(pod, "/metadata/name")) else { return };
             if log.pod != pod {
                 (log.pod, log.lines) = (pod.to_owned(), 0);
             }
             log.status = status;
         }
-        let text = self
+        let cluster = &self.session.cluster;
+        let text = cluster
             .kubectl
-            .logs(&Logs { namespace: self.namespace, pod: &log.pod, ..Logs::default() })
+            .logs(&Logs { namespace: &cluster.namespace, pod: &log.pod, ..Logs::default() })
             .unwrap_or_default();
         for line in text.lines().skip(log.lines) {
-            self.console.say(format!("    {line}"));
+            self.session.console.say(format!("    {line}"));
             (log.lines, log.total) = (log.lines + 1, log.total + 1);
         }
     }
 
-    /// Deletes the pods that their StatefulSet does not replace, one at a time, each when all others have been available for
-    /// `minReadySeconds`. These are the pods that lack a PVC, and with `OnDelete` all old ones.
-    pub(super) fn replace_pods(&mut self, name: &ObjectRef) -> Result<()> {
-        let mut stable_since: Option<Duration> = None;
-        let mut why = String::new();
-        self.until(Some(&self.query(&["statefulset.apps"])), |session, turn| {
-            let Some(set) = session.kubectl.get(session.namespace, std::slice::from_ref(name))?.pop() else {
-                return Ok(Look::Complete);
-            };
-            let Some(revision) = set["status"]["updateRevision"].as_str().filter(|_| is_observed(&set)) else {
-                return Ok(Look::Waiting { state: "starting".to_owned(), again: PAUSE });
-            };
-            // The pods of a takeover lack the label of the platform.
-            let selector = set["spec"]["selector"]["matchLabels"].as_object().into_iter().flatten();
-            let query = selector.fold(Query::new(Some(session.namespace), &["pod"]), |query, (key, value)| {
-                query.label(key, value.as_str())
-            });
-            let pods = session.list(&query)?;
-            let (old, is_stable) = old_pods(&set, revision, &pods);
-            stable_since = is_stable.then(|| stable_since.unwrap_or(turn.waited));
-            let total = set["spec"]["replicas"].as_u64().unwrap_or(1);
-            let (done, is_complete) = (total.saturating_sub(old.len() as u64), old.is_empty() && is_stable);
-            let rollout =
-                Rollout { done, total, text: format!("{done} of {total} replaced"), is_complete, has_failed: false };
-            if is_stable {
-                why.clear();
-            } else if turn.explains {
-                why = reason(session.kubectl, &set, &pods, &session.warnings());
-            }
-            session.console.show(&short(name), &rollout, &why);
-            let settled = Duration::from_secs(set["spec"]["minReadySeconds"].as_u64().unwrap_or(0));
-            let mut again = stable_since.map_or(FOLLOW, |since| (since + settled).saturating_sub(turn.waited));
-            if let Some(next) = old.first().filter(|_| again.is_zero()) {
-                session.kubectl.delete(session.namespace, &[ObjectRef::of(next)], Cascade::Background)?;
-                (stable_since, again) = (None, FOLLOW);
-            }
-            Ok(if is_complete { Look::Complete } else { Look::Waiting { state: rollout.text, again } })
-        })
-    }
-
     /// Waits until the volumes of PVCs are as large as requested.
-    pub(super) fn wait_for_pvcs(&mut self, names: &[ObjectRef]) -> Result<()> {
-        self.until(None, |session, turn| {
+    pub fn for_pvcs(&self, names: &[ObjectRef]) -> Result<()> {
+        let Session { cluster, console, .. } = self.session;
+        self.until(None, |turn| {
             let mut open = 0;
-            for claim in session.kubectl.get(session.namespace, names)? {
+            for claim in cluster.get(names)? {
                 let [size, wanted] =
                     ["/status/capacity/storage", "/spec/resources/requests/storage"].map(|path| text(&claim, path));
                 // Some drivers grow the file system only when a pod mounts it.
@@ -282,16 +257,16 @@ impl Session<'_> {
                 };
                 let mut messages = items(&claim["status"], "conditions").map(|condition| text(condition, "/message"));
                 let why = messages.find(|message| !message.is_empty() && !is_complete).unwrap_or_default();
-                session.console.show(&format!("pvc/{}", text(&claim, "/metadata/name")), &rollout, why);
+                console.show(&format!("pvc/{}", text(&claim, "/metadata/name")), &rollout, why);
                 open += usize::from(!is_complete);
             }
             Ok(polled(open, turn))
         })
     }
 
-    /// Waits until objects are gone.
-    pub(super) fn wait_until_gone(&mut self, names: &[ObjectRef]) -> Result<()> {
-        self.until(None, |session, turn| Ok(polled(session.kubectl.get(session.namespace, names)?.len(), turn)))
+    /// Waits until no object has one of these UIDs.
+    pub fn until_gone(&self, seen: &[Value]) -> Result<()> {
+        self.until(None, |turn| Ok(polled(still_there(self.session, seen)?.len(), turn)))
     }
 }
 
@@ -317,7 +292,7 @@ fn polled(open: usize, turn: Turn) -> Look {
     }
 }
 
-fn short(name: &ObjectRef) -> String {
+pub fn short(name: &ObjectRef) -> String {
     format!("{}/{}", name.kind, name.name)
 }
 
@@ -329,19 +304,4 @@ fn has_crashed(pod: &Value) -> bool {
     let mut containers =
         items(&pod["status"], "initContainerStatuses").chain(items(&pod["status"], "containerStatuses"));
     !has(pod, "Ready") && containers.any(|container| container["restartCount"].as_u64() >= Some(CRASHES))
-}
-
-/// Returns the pods to replace in their order, and whether the first may go now: all others are up.
-fn old_pods<'v>(set: &Value, revision: &str, pods: &'v [Value]) -> (Vec<&'v Value>, bool) {
-    let own = pods_of(set, pods);
-    let is_manual = set["spec"]["updateStrategy"]["type"] == "OnDelete";
-    let is_old =
-        |pod: &&Value| lacks_claim(set, pod) || is_manual && label(pod, "controller-revision-hash") != Some(revision);
-    let mut old: Vec<&Value> = own.iter().copied().filter(is_old).collect();
-    // One that is down goes first. The controller makes new pods only in the order of their ordinals.
-    old.sort_by_key(|pod| (has(pod, "Ready"), text(pod, "/metadata/name").len(), text(pod, "/metadata/name")));
-    let is_next = |pod: &Value| old.first().is_some_and(|next| std::ptr::eq(*next, pod));
-    let is_stable = own.len() as u64 >= set["spec"]["replicas"].as_u64().unwrap_or(1)
-        && own.iter().all(|pod| !is_deleted(pod) && (has(pod, "Ready") || is_next(pod)));
-    (old, is_stable)
 }

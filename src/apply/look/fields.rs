@@ -32,6 +32,18 @@ pub fn is_applied_on_server(live: &Value) -> bool {
     items(&live["metadata"], "managedFields").any(|entry| entry["operation"] == "Apply" && has_applied_manifest(entry))
 }
 
+/// True if somebody has set the replicas of a workload beside its manifest, as `kubectl scale` does.
+pub fn is_scaled_by_hand(live: &Value) -> bool {
+    let mut applies = items(&live["metadata"], "managedFields")
+        .filter(|entry| entry["operation"] == "Apply" && has_applied_manifest(entry))
+        .peekable();
+    if applies.peek().is_some() {
+        return applies.all(|entry| entry["fieldsV1"]["f:spec"].get("f:replicas").is_none());
+    }
+    let last_applied = live["metadata"]["annotations"][LAST_APPLIED].as_str().and_then(|text| text.parse().ok());
+    last_applied.is_some_and(|manifest: Value| manifest["spec"]["replicas"] != live["spec"]["replicas"])
+}
+
 fn has_applied_manifest(entry: &Value) -> bool {
     entry["fieldsV1"]["f:metadata"]["f:labels"].get(format!("f:{PLATFORM_LABEL}")).is_some()
 }

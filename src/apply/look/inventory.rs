@@ -1,44 +1,45 @@
-//! Which objects of an observation are cpgen's, and how they differ from manifests.
+//! Which objects of a snapshot are cpgen's, and how they differ from manifests.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kube_verdict::diff::{Outcome, Status};
 use kube_verdict::pod::items;
-use kube_verdict::schema::Minor;
 use serde_json::Value;
 
+use super::Snapshot;
 use super::fields::{self, LAST_APPLIED, Manifests, is_applied_on_server};
 use crate::cluster::{ApplyMode, ObjectRef};
 use crate::manifest::json::text;
-use crate::manifest::{CHECKSUM_ANNOTATION, Object, drop_marks, is_carried_values, is_runner};
+use crate::manifest::{CHECKSUM_ANNOTATION, Object, drop_marks, is_carried_values, is_kept, is_runner};
 use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
-use crate::observe::Observation;
 use crate::plan::{Transition, is_prunable, of_id};
 
 /// A client-side apply copies each object into an annotation of at most this size.
 const ANNOTATION_BYTES: usize = 255 << 10;
 
-/// What a run knows beside the observation.
-pub struct Terms {
-    pub minor: Minor,
+/// Which objects are cpgen's to change and to prune, and how it applies them.
+#[derive(Clone)]
+pub struct Ownership {
     /// What the flags ask for.
     pub mode: ApplyMode,
     /// The objects that cpgen is known to have rendered for this platform.
     pub rendered: BTreeSet<ObjectRef>,
     /// True if that list may lack some, so that their labels and names have to tell.
     pub trusts_labels: bool,
+    /// False if the manifests are only a part of the platform.
+    pub prunes: bool,
 }
 
 /// The cluster, as the manifests `wanted` find it.
 pub struct Inventory<'o> {
-    pub observation: &'o Observation,
+    pub snapshot: &'o Snapshot,
     /// The objects of cpgen, and others that have the name of one that is wanted.
     pub objects: BTreeMap<ObjectRef, &'o Value>,
     /// The objects with the platform's label that are somebody else's.
     pub strangers: Vec<ObjectRef>,
     /// How the manifests are applied.
     pub mode: ApplyMode,
-    minor: Minor,
+    prunes: bool,
 }
 
 /// Returns the ConfigMap with the values that manifests carry.
@@ -54,29 +55,53 @@ pub fn label<'v>(object: &'v Value, key: &str) -> Option<&'v str> {
     object["metadata"]["labels"][key].as_str()
 }
 
+pub fn is_workload(object: &Value) -> bool {
+    object["kind"] == "StatefulSet" || object["kind"] == "Deployment"
+}
+
+/// True if all pods of a workload are Ready.
+pub fn is_up(workload: &Value) -> bool {
+    workload["status"]["readyReplicas"].as_u64().unwrap_or(0) >= workload["spec"]["replicas"].as_u64().unwrap_or(1)
+}
+
+pub fn is_deleted(object: &Value) -> bool {
+    object["metadata"]["deletionTimestamp"].is_string()
+}
+
+/// True if the user has marked an object as one that must not be deleted. The Jobs of plans go all the same.
+pub fn is_protected(object: &Value) -> bool {
+    is_kept(object) && label(object, STAGE_LABEL).is_none()
+}
+
 /// True for the StatefulSets of brokers, controllers and ZooKeeper.
 pub fn is_node_set(object: &Value) -> bool {
-    let component = label(object, "app.kubernetes.io/name").unwrap_or_default();
-    object["kind"] == "StatefulSet" && ["kafka", "kraft", "zookeeper"].contains(&component)
+    object["kind"] == "StatefulSet" && is_of_nodes(object)
+}
+
+/// True for any object of brokers, controllers and ZooKeeper.
+pub fn is_of_nodes(object: &Value) -> bool {
+    matches!(label(object, "app.kubernetes.io/name"), Some("kafka" | "kraft" | "zookeeper"))
 }
 
 impl<'o> Inventory<'o> {
-    pub fn new(observation: &'o Observation, terms: &Terms, wanted: &[Object]) -> Inventory<'o> {
+    pub fn new(snapshot: &'o Snapshot, ownership: &Ownership, wanted: &[Object]) -> Inventory<'o> {
         let names: BTreeSet<ObjectRef> = values_of(wanted).map(ObjectRef::of).collect();
         let (mut objects, mut strangers) = (BTreeMap::new(), Vec::new());
-        let platform = observation.platform.as_str();
-        for object in observation.objects.iter().filter(|object| !is_runner(object)) {
+        let platform = snapshot.platform.as_str();
+        for object in snapshot.objects.iter().filter(|object| !is_runner(object)) {
             let name = ObjectRef::of(object);
             let has_owner = items(&object["metadata"], "ownerReferences").next().is_some();
             let is_labelled = label(object, PLATFORM_LABEL) == Some(platform) && !has_owner;
-            let is_rendered = terms.rendered.contains(&name) || terms.trusts_labels && looks_rendered(object, platform);
+            let is_rendered =
+                ownership.rendered.contains(&name) || ownership.trusts_labels && looks_rendered(object, platform);
             if names.contains(&name) || is_labelled && is_rendered && is_prunable(text(object, "/kind")) {
                 objects.insert(name, object);
             } else if is_labelled && object["metadata"]["namespace"].is_string() {
                 strangers.push(name);
             }
         }
-        let mut inventory = Inventory { observation, objects, strangers, mode: terms.mode.clone(), minor: terms.minor };
+        let mut inventory =
+            Inventory { snapshot, objects, strangers, mode: ownership.mode.clone(), prunes: ownership.prunes };
         // Helm leaves no annotation from which a client-side apply would know what to remove.
         let needs_server =
             |live: &Value| is_applied_on_server(live) || live["metadata"]["annotations"][LAST_APPLIED].is_null();
@@ -90,7 +115,7 @@ impl<'o> Inventory<'o> {
     }
 
     fn has_label(&self, object: &Value) -> bool {
-        label(object, PLATFORM_LABEL) == Some(&self.observation.platform)
+        label(object, PLATFORM_LABEL) == Some(&self.snapshot.platform)
     }
 
     /// Iterates over the objects that have the label of the platform.
@@ -103,20 +128,18 @@ impl<'o> Inventory<'o> {
         self.get(name).is_some_and(|object| !self.has_label(object))
     }
 
-    pub fn has_workloads(&self) -> bool {
-        self.own().any(|object| ["StatefulSet", "Deployment"].contains(&text(object, "/kind")))
-    }
-
-    /// Returns the values that the applied manifests carry.
-    pub fn carried(&self) -> Option<&'o Value> {
-        carried(&self.observation.objects)
+    /// Iterates over the objects of cpgen that `wanted` lacks, and that are not pruned.
+    pub fn staying(&self, wanted: &[Object]) -> impl Iterator<Item = &'o Value> {
+        let names: BTreeSet<ObjectRef> = values_of(wanted).map(ObjectRef::of).collect();
+        self.own()
+            .filter(move |object| (!self.prunes || is_protected(object)) && !names.contains(&ObjectRef::of(object)))
     }
 
     /// Returns those of `previous` that are certain to be what cpgen has rendered for the live objects. The carried values have
     /// no topics, users and connectors, so they prove nothing about provisioning and Connect.
     pub fn rendered_before<'p>(&self, previous: &'p [Object], wanted: &[Object]) -> BTreeMap<ObjectRef, &'p Value> {
         let is_live = |objects: &[Object]| {
-            let pair = carried(values_of(objects)).zip(self.carried());
+            let pair = carried(values_of(objects)).zip(self.snapshot.carried());
             pair.is_some_and(|(own, live)| own["data"]["values.yaml"] == live["data"]["values.yaml"])
         };
         // An earlier run may have applied the ConfigMap of `wanted` already.
@@ -150,7 +173,9 @@ impl<'o> Inventory<'o> {
             }
             live
         };
-        Transition::new(self.objects.iter().map(as_rendered), wanted, &self.observation.namespace, self.minor)
+        let Snapshot { namespace, minor, .. } = self.snapshot;
+        let staying = self.staying(wanted).cloned().collect();
+        Transition::beside(self.objects.iter().map(as_rendered), wanted, staying, namespace, *minor)
     }
 
     /// Returns the objects of a folder that the cluster lacks or has otherwise.

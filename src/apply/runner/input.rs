@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use crate::apply::packing::{pack, unpack};
+use crate::apply::store::packing::{pack, unpack};
+use crate::apply::store::running::VERSION;
 use crate::manifest::json::text;
 use crate::manifest::{Object, is_carried_values};
 use crate::model::SyncTool;
@@ -17,11 +18,10 @@ use crate::plan::{self, Request, Saved, Side};
 use crate::render::Templates;
 
 const FORMAT: &str = "1";
-pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 #[derive(Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Parcel {
+pub struct RunnerInput {
     pub tool: SyncTool,
     pub values: Saved,
     /// The files of `--templates`.
@@ -32,27 +32,28 @@ pub struct Parcel {
     pub checksum: String,
 }
 
-impl Parcel {
-    /// Returns the parcel for values that have passed all checks, and the objects that the runner renders from it.
-    pub fn of(tool: SyncTool, side: &Side, templates: &Templates) -> Result<(Parcel, Vec<Object>), Findings> {
+impl RunnerInput {
+    /// Returns the input for values that have passed all checks, and the objects that the runner renders from it.
+    pub fn of(tool: SyncTool, side: &Side, templates: &Templates) -> Result<(RunnerInput, Vec<Object>), Findings> {
         // The path of a file depends on the folder in which cpgen runs.
         let files = side.files.iter().map(|(key, file)| (key.clone(), Source::new(key, &file.text)));
         let side = Side { tree: side.tree.clone(), files: Arc::new(files.collect()) };
         let (values, templates) = (side.save(), templates.of_user().clone());
         let side = values.open().unwrap_or(side);
-        let mut parcel = Parcel { tool, values, templates, excepted_rules: BTreeSet::new(), checksum: String::new() };
+        let mut input =
+            RunnerInput { tool, values, templates, excepted_rules: BTreeSet::new(), checksum: String::new() };
         loop {
-            let (templates, exceptions) = (&parcel.templates(), &parcel.exceptions()?);
+            let (templates, exceptions) = (&input.templates(), &input.exceptions()?);
             match plan::render(&side, &Request { templates, exceptions, accepted: &[], cleans_up: false }) {
                 Ok(checked) => {
-                    parcel.checksum = checksum(checked.objects());
-                    return Ok((parcel, checked.objects().to_vec()));
+                    input.checksum = checksum(checked.objects());
+                    return Ok((input, checked.objects().to_vec()));
                 }
                 Err(findings) => {
-                    let known = parcel.excepted_rules.len();
+                    let known = input.excepted_rules.len();
                     let errors = findings.clone().into_iter().filter(|finding| finding.severity == Severity::Error);
-                    parcel.excepted_rules.extend(errors.map(|finding| finding.rule.to_owned()));
-                    if parcel.excepted_rules.len() == known {
+                    input.excepted_rules.extend(errors.map(|finding| finding.rule.to_owned()));
+                    if input.excepted_rules.len() == known {
                         return Err(findings);
                     }
                 }
@@ -81,7 +82,7 @@ impl Parcel {
     }
 
     /// `None` if this version of cpgen cannot read it.
-    pub fn open(config_map: &Value) -> Option<Parcel> {
+    pub fn open(config_map: &Value) -> Option<RunnerInput> {
         unpack(text(config_map, "/binaryData/parcel")).filter(|_| text(config_map, "/data/format") == FORMAT)
     }
 }

@@ -7,8 +7,8 @@ use kube_verdict::source::Findings;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::parcel::Parcel;
-use crate::apply::session::KINDS;
+use super::input::RunnerInput;
+use crate::apply::KINDS;
 use crate::cluster::{ObjectRef, plural};
 use crate::manifest::Object;
 use crate::model::{Platform, RUNNER, ResolvedRunner, SyncTool};
@@ -29,9 +29,9 @@ pub fn name(platform: &str) -> String {
 /// Returns the objects in apply order. There are none without `gitops.runner`.
 pub(crate) fn objects(platform: &Platform, side: &Side, templates: &Templates) -> Result<Vec<Object>, Findings> {
     let Some(runner) = &platform.runner else { return Ok(Vec::new()) };
-    let (parcel, rendered) = Parcel::of(runner.tool, side, templates)?;
+    let (input, rendered) = RunnerInput::of(runner.tool, side, templates)?;
     let name = name(&platform.name);
-    let mut content = parcel.fields();
+    let mut content = input.fields();
     let id = format!("{:.10x}", Sha256::digest(content.to_string()));
     content["data"]["id"] = id.clone().into();
     let binding = json!({
@@ -113,6 +113,8 @@ fn rules(rendered: &[Object]) -> Vec<Value> {
     rules.extend([
         core("pods", &["get", "list", "delete"]),
         core("pods/log", &["get"]),
+        // Before a rollback, it asks a node for the metadata version.
+        core("pods/exec", &["get", "create"]),
         core("events", &["list"]),
         core("persistentvolumeclaims", &["get", "list", "patch", "delete"]),
     ]);

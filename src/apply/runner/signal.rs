@@ -24,7 +24,7 @@ pub struct Signal<'a> {
     pub kubectl: &'a dyn Kubectl,
     pub namespace: &'a str,
     pub platform: &'a str,
-    /// The id of the parcel.
+    /// The id of the input.
     pub id: &'a str,
 }
 
@@ -51,7 +51,8 @@ impl Signal<'_> {
     }
 
     pub fn end(&self) -> Result<()> {
-        Ok(self.kubectl.delete(self.namespace, &[self.reference()], Cascade::Background)?)
+        let live = self.kubectl.get(self.namespace, &[self.reference()])?;
+        Ok(self.kubectl.delete_seen(self.namespace, &Vec::from_iter(&live), Cascade::Background)?)
     }
 
     fn write(&self, fields: &Value) -> Result<()> {

@@ -4,7 +4,8 @@
 //! seen it stand still for [`DURATION`], so clocks need not agree.
 //!
 //! - Each write is conditional: a renewal on the holder, and a takeover on the version that has stood still.
-//! - [`Lease::check`] comes before each change, and passes only if the last renewal began less than [`TRUSTED`] ago.
+//! - [`Lease::check`] comes before each change, and passes only if the last renewal began less than [`TRUSTED`] ago. The
+//!   monotonic clock stands still while a laptop sleeps, and the wall clock can be set back, so both have to agree.
 
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -12,8 +13,9 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::console::Console;
-use super::{Error, Host, Result};
+use crate::apply::console::Console;
+use crate::apply::decide::no_namespace;
+use crate::apply::{Error, Host, Result};
 use crate::cluster::{Cascade, ErrorKind, Kubectl, ObjectRef, Patch};
 use crate::observe::record::{LABEL, holder, name};
 
@@ -38,11 +40,14 @@ struct Renewal {
     /// The number of tries. It makes each write a change.
     count: u64,
     /// When the last one that has worked began. `None` while this run does not have the Lease.
-    began: Option<Duration>,
+    began: Option<Time>,
 }
 
+/// A moment on the monotonic clock, and in seconds on the wall clock.
+type Time = (Duration, i64);
+
 fn busy(holder: &str) -> Error {
-    Error::Stopped(format!("{holder} is applying this platform; try again when that run has ended"))
+    Error::Busy(format!("{holder} is applying this platform; try again when that run has ended"))
 }
 
 impl<'a> Lease<'a> {
@@ -55,6 +60,10 @@ impl<'a> Lease<'a> {
 
     fn renewal(&self) -> MutexGuard<'_, Renewal> {
         self.renewal.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn time(&self) -> Time {
+        (self.host.now(), self.host.unix_time())
     }
 
     fn spec(&self) -> Value {
@@ -93,9 +102,10 @@ impl<'a> Lease<'a> {
         let metadata = json!({ "name": self.name.name, "labels": { LABEL: self.platform } });
         let lease = json!({ "apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata, "spec": self.spec() });
         // Ctrl-C may end kubectl after it has created the Lease. `release` finds out.
-        self.renewal().began = Some(self.host.now());
+        self.renewal().began = Some(self.time());
         self.kubectl.create(&self.namespace, &[&lease], false).map_err(|error| match error.kind {
             ErrorKind::Conflict => busy("another run"),
+            ErrorKind::NotFound => no_namespace(&self.namespace),
             _ => error.into(),
         })
     }
@@ -104,7 +114,7 @@ impl<'a> Lease<'a> {
     fn write_if(&self, path: &str, expected: &Value) -> Result<bool> {
         let mut renewal = self.renewal();
         renewal.count += 1;
-        let begin = self.host.now();
+        let begin = self.time();
         let patch = Patch::Json(json!([
             { "op": "test", "path": path, "value": expected },
             { "op": "add", "path": "/spec", "value": self.spec() },
@@ -118,17 +128,20 @@ impl<'a> Lease<'a> {
         Ok(renewal.began.is_some())
     }
 
-    fn renew(&self) -> Result<()> {
+    pub fn renew(&self) -> Result<()> {
         match self.write_if("/spec/holderIdentity", &json!(self.holder))? {
             true => Ok(()),
-            false => Err(Error::Stopped("another run of `cpgen apply` has taken over this platform".to_owned())),
+            false => Err(Error::Stopped(
+                "this run has lost its lock, so another one may have changed the platform; try again".to_owned(),
+            )),
         }
     }
 
     /// Fails unless the Lease is certain to last for some more seconds.
     pub fn check(&self) -> Result<()> {
-        let began = self.renewal().began;
-        if began.is_some_and(|began| self.host.now() - began < TRUSTED) { Ok(()) } else { self.renew() }
+        let (began, now) = (self.renewal().began, self.time());
+        let is_recent = |began: Time| now.0 - began.0 < TRUSTED && now.1.abs_diff(began.1) < TRUSTED.as_secs();
+        if began.is_some_and(is_recent) { Ok(()) } else { self.renew() }
     }
 
     /// Renews the Lease, while this run has it, until the sender of `end` is dropped.
@@ -144,8 +157,11 @@ impl<'a> Lease<'a> {
     /// Deletes the Lease if this run has it. If that fails, the Lease expires.
     pub fn release(&self) {
         let is_held = self.renewal().began.is_some();
-        if is_held && self.renew().is_ok() {
-            let _ = self.kubectl.delete(&self.namespace, std::slice::from_ref(&self.name), Cascade::Background);
+        if is_held
+            && let Ok(Some(lease)) = self.check().and_then(|()| self.read())
+            && holder(&lease) == self.holder
+        {
+            let _ = self.kubectl.delete_seen(&self.namespace, &[&lease], Cascade::Background);
         }
     }
 }

@@ -1,18 +1,15 @@
 //! The values that a platform runs with, for commands that have no values file.
 
-use std::collections::BTreeMap;
-
-use serde_json::Value;
-
-use super::inventory::values_of;
-use super::record::{Progress, Record};
-use super::revisions::values_of_revision;
-use super::{Error, Result};
-use crate::change::{SECTIONS, is_state_file};
-use crate::cluster::{Kubectl, ObjectRef, Query};
-use crate::manifest::{CARRIED_VALUES, Object};
+use super::read_record;
+use super::record::Progress;
+use super::revisions::{NEEDS_FILES, numbered, side_of};
+use super::running::Provisioned;
+use crate::apply::look::inventory::{carried, values_of};
+use crate::apply::{Error, Result};
+use crate::cluster::{Kubectl, Query};
+use crate::manifest::Object;
 use crate::model::resolved::PLATFORM_LABEL;
-use crate::observe::history::{self, Outcome, Revision};
+use crate::observe::history::{self, Outcome};
 use crate::pipeline::carried;
 use crate::plan::{self, Request, Side};
 
@@ -20,32 +17,6 @@ pub(crate) struct LiveValues {
     pub side: Side,
     /// What the user has to know about them.
     pub note: Option<String>,
-}
-
-pub(super) fn carried_reference(platform: &str) -> ObjectRef {
-    ObjectRef::new("", "ConfigMap", &format!("{platform}-{CARRIED_VALUES}"))
-}
-
-/// The topics, users, connectors and schemas that the provisioning Jobs of some manifests want, by section and name.
-#[derive(PartialEq)]
-pub(super) struct Provisioned(BTreeMap<&'static str, BTreeMap<String, Value>>);
-
-impl Provisioned {
-    pub fn of<'v>(objects: impl IntoIterator<Item = &'v Value>) -> Provisioned {
-        let files = objects.into_iter().filter_map(|object| object["data"].as_object()).flatten();
-        let texts = files.filter(|(name, _)| is_state_file(name)).filter_map(|(_, text)| text.as_str());
-        let parts: Vec<Value> = texts.filter_map(|text| text.parse().ok()).collect();
-        let entries = |section| parts.iter().filter_map(|part| part[section].as_object().cloned()).flatten().collect();
-        Provisioned(SECTIONS.into_iter().map(|section| (section, entries(section))).collect())
-    }
-
-    pub fn get(&self, section: &str, name: &str) -> Option<&Value> {
-        self.0.get(section)?.get(name)
-    }
-
-    pub fn entries(&self, section: &str) -> impl Iterator<Item = (&String, &Value)> {
-        self.0.get(section).into_iter().flatten()
-    }
 }
 
 /// Returns the values of the record, or else those that the applied manifests carry.
@@ -57,14 +28,9 @@ pub(crate) fn live_values(
 ) -> Result<LiveValues> {
     let query = Query::new(Some(namespace), &["configmap"]).label(PLATFORM_LABEL, Some(platform));
     let config_maps = kubectl.list(&query)?.complete()?;
-    let carried = super::inventory::carried(&config_maps);
-    let name = Record::reference(platform);
+    let carried = carried(&config_maps);
     let record =
-        kubectl.get(namespace, std::slice::from_ref(&name))?.into_iter().find(|found| ObjectRef::of(found) == name);
-    let record = record.map(|record| Record::of(&record, platform)).transpose()?;
-    // The manifests of the releases whose records have no digests carried no values.
-    let is_current = |record: &Record| record.is_current(carried) && (carried.is_none() || !record.carried.is_empty());
-    let record = record.filter(is_current).unwrap_or_default();
+        read_record(kubectl, namespace, platform)?.filter(|record| record.is_current(carried)).unwrap_or_default();
     if let Some(side) = record.values.as_ref().and_then(|saved| saved.open()) {
         // The digests do not cover provisioning.
         let is_provisioned = |own: &[Object]| Provisioned::of(values_of(own)) == Provisioned::of(&config_maps);
@@ -101,25 +67,4 @@ pub(crate) fn revision_values(
     let note = revision.needs_files.then_some(NEEDS_FILES).or((revision.result == Outcome::Found).then_some(found));
     let note = note.map(str::to_owned);
     Ok(LiveValues { side: side_of(revision)?, note })
-}
-
-pub(super) const NEEDS_FILES: &str = "these values alone do not render what was applied, because that run used --templates, --exceptions, \
-     or a folder from another version of cpgen";
-
-pub(super) fn numbered(revisions: &[Revision], number: u64) -> Result<&Revision> {
-    let known = match (revisions.first(), revisions.last()) {
-        (Some(first), Some(last)) => format!("the history has revisions {} to {}", first.number, last.number),
-        _ => "the history is empty".to_owned(),
-    };
-    let found = revisions.iter().find(|revision| revision.number == number);
-    found.ok_or_else(|| Error::Usage(format!("there is no revision {number}; {known}")))
-}
-
-pub(super) fn side_of(revision: &Revision) -> Result<Side> {
-    values_of_revision(revision).and_then(|saved| saved.open()).ok_or_else(|| {
-        let number = revision.number;
-        Error::Stopped(format!(
-            "revision {number} has no values that this cpgen can read; apply the values files of that revision instead"
-        ))
-    })
 }

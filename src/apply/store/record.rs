@@ -9,10 +9,10 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::packing::{MOST_PACKED, pack, unpack};
-use super::{Error, Result};
+use crate::apply::{Error, Result};
 use crate::cluster::ObjectRef;
 use crate::manifest::json::text;
-use crate::observe::record::{LABEL, name};
+use crate::observe::record::{LABEL, name, written};
 use crate::plan::Saved;
 
 const FORMAT: &str = "1";
@@ -30,6 +30,11 @@ pub struct Record {
     pub carried: BTreeSet<String>,
     /// True if an abandoned plan may have left moves, throttles or cordons.
     pub has_leftover_moves: bool,
+    /// The version of cpgen that has last changed the platform. Versions up to 0.3 leave it empty.
+    pub version: String,
+    /// When it was written, by the clock of the API server.
+    #[serde(skip)]
+    pub written: String,
 }
 
 #[derive(Clone, Default, Deserialize, Serialize)]
@@ -53,6 +58,8 @@ pub struct Progress {
     pub can_roll_back: bool,
     /// The command that continues it. Older versions leave it empty.
     pub command: String,
+    /// True if that command takes `--rollback`. Versions up to 0.3 leave it out.
+    pub has_undo: Option<bool>,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Deserialize, Serialize)]
@@ -88,8 +95,13 @@ impl Record {
         if text(config_map, "/data/format") != FORMAT {
             return Err(Error::Stopped(format!("a newer cpgen has written ConfigMap {name}; use that version")));
         }
-        unpack(text(config_map, "/binaryData/record"))
-            .ok_or_else(|| Error::Stopped(format!("ConfigMap {name} is broken; delete it, and run the same command")))
+        let mut record: Record = unpack(text(config_map, "/binaryData/record")).ok_or_else(|| {
+            Error::Stopped(format!("ConfigMap {name} is broken; delete it, and run the same command"))
+        })?;
+        if let Some(progress) = &mut record.progress {
+            progress.has_undo.get_or_insert(progress.command.starts_with("cpgen apply "));
+        }
+        Ok(Record { written: written(config_map).to_owned(), ..record })
     }
 
     pub fn config_map(&self, platform: &str) -> Value {
@@ -108,11 +120,13 @@ impl Record {
         }
         let stage = self.unfinished().map_or("", |progress| &progress.folder);
         let resume = self.unfinished().map(Progress::resume).unwrap_or_default();
+        let rolls_back = self.unfinished().filter(|progress| matches!(progress.state, State::RollingBack(_)));
+        let forward = rolls_back.map_or("", |progress| &progress.command);
         json!({
             "apiVersion": "v1",
             "kind": "ConfigMap",
             "metadata": { "name": name(platform), "labels": { LABEL: platform } },
-            "data": { "format": FORMAT, "stage": stage, "resume": resume },
+            "data": { "format": FORMAT, "stage": stage, "resume": resume, "forward": forward },
             "binaryData": { "record": packed },
         })
     }
@@ -124,7 +138,8 @@ impl Record {
 
     /// False if another program has applied other values since this record was written.
     pub fn is_current(&self, carried: Option<&Value>) -> bool {
-        self.carried.is_empty() || self.carried.contains(&digest(carried))
+        // The manifests of the releases whose records have no digests carried no values.
+        self.carried.contains(&digest(carried)) || self.carried.is_empty() && carried.is_none()
     }
 
     /// Forgets the last plan. Its moves remain to be cancelled.
@@ -137,7 +152,7 @@ impl Record {
 impl Progress {
     /// Returns the command that undoes the plan. Only `cpgen apply` has a flag for that.
     pub fn undo(&self) -> Option<String> {
-        self.command.starts_with("cpgen apply ").then(|| format!("{} --rollback", self.command))
+        (self.has_undo == Some(true)).then(|| format!("{} --rollback", self.command))
     }
 
     /// Returns the command that goes on in the direction that the plan has taken. Empty if it is not known.
@@ -153,7 +168,9 @@ impl Progress {
         let Progress { folder, command, .. } = self;
         let ways = match self.state {
             _ if self.resume().is_empty() => "to finish it, run the command that began it again".to_owned(),
-            State::RollingBack(_) => format!("`{}` finishes its rollback", self.resume()),
+            State::RollingBack(_) => {
+                format!("`{}` finishes its rollback, and `{command}` goes forward again", self.resume())
+            }
             _ => match self.undo().filter(|_| self.can_roll_back) {
                 Some(undo) => format!("`{command}` finishes it, and `{undo}` undoes that stage"),
                 None => format!("`{command}` finishes it"),

@@ -1,4 +1,4 @@
-//! Writes the history of a platform while a run travels its route.
+//! Writes the history of a platform while a run follows its route.
 //!
 //! - Before its first change, a run adds a revision for the end of its route, unless the latest one has the same manifests.
 //! - If it starts from values that the history lacks, it first adds those as `found`, so that a rollback can return to them.
@@ -11,12 +11,12 @@ use kube_verdict::verdict::Exceptions;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::inventory::values_of;
 use super::packing::{MOST_PACKED, pack, unpack};
-use super::route::{Leg, Route};
-use super::session::Session;
-use super::{Error, Result};
-use crate::cluster::{self, ApplyMode, Cascade, ObjectRef};
+use crate::apply::look::inventory::values_of;
+use crate::apply::session::Session;
+use crate::apply::{Error, Result};
+use crate::change::risks::unplannable;
+use crate::cluster::{self, ApplyMode, Cascade};
 use crate::manifest::{Object, is_carried_values};
 use crate::model::resolved::looks_secret;
 use crate::observe::history::{self, Outcome, Revision};
@@ -36,15 +36,38 @@ pub fn digest(objects: &[Object]) -> String {
     format!("{:.16x}", hash.finalize())
 }
 
-pub fn values_of_revision(revision: &Revision) -> Option<Saved> {
+fn values_of_revision(revision: &Revision) -> Option<Saved> {
     unpack(&revision.values)
 }
 
-/// Returns the points of no return between two values.
-pub fn points_between(old: &Side, new: &Side, request: &Request) -> Vec<String> {
-    let stages = plan::change(old, new, request).map(|written| written.plan.stages).unwrap_or_default();
+pub const NEEDS_FILES: &str = "these values alone do not render what was applied, because that run used --templates, --exceptions, \
+     or a folder from another version of cpgen";
+
+pub fn numbered(revisions: &[Revision], number: u64) -> Result<&Revision> {
+    let known = match (revisions.first(), revisions.last()) {
+        (Some(first), Some(last)) => format!("the history has revisions {} to {}", first.number, last.number),
+        _ => "the history is empty".to_owned(),
+    };
+    let found = revisions.iter().find(|revision| revision.number == number);
+    found.ok_or_else(|| Error::Usage(format!("there is no revision {number}; {known}")))
+}
+
+pub fn side_of(revision: &Revision) -> Result<Side> {
+    values_of_revision(revision).and_then(|saved| saved.open()).ok_or_else(|| {
+        let number = revision.number;
+        Error::Stopped(format!(
+            "revision {number} has no values that this cpgen can read; apply the values files of that revision instead"
+        ))
+    })
+}
+
+/// Returns the points of no return between two values. `None` if no plan leads from one to the other.
+pub fn points_between(old: &Side, new: &Side, request: &Request) -> Option<Vec<String>> {
+    // The change has happened, whatever its risks were.
+    let accepted = &Vec::from_iter(unplannable().map(str::to_owned));
+    let stages = plan::change(old, new, &Request { accepted, ..*request }).ok()?.plan.stages;
     let is_final = |stage: &&plan::format::Stage| matches!(stage.rollback, Rollback::None { .. });
-    stages.iter().filter(is_final).map(|stage| stage.name().to_owned()).collect()
+    Some(stages.iter().filter(is_final).map(|stage| stage.name().to_owned()).collect())
 }
 
 /// Adds a line for each key that differs.
@@ -86,13 +109,39 @@ fn changes(old: &Side, new: &Side) -> Vec<String> {
     if changes.is_empty() { vec!["the same values, rendered otherwise".to_owned()] } else { changes }
 }
 
-impl Session<'_> {
-    /// Notes that a leg of `route` begins, and passes these points of no return.
-    pub(super) fn begin_revision(&mut self, route: &Route, is_installation: bool, passed: &[String]) -> Result<()> {
-        self.hold()?;
-        match self.extend_history(route, is_installation, passed) {
+/// Manifests, and their values if these are known.
+pub type Rendered<'r> = (&'r [Object], Option<&'r Saved>);
+
+/// Where a route starts and ends.
+pub struct Span<'r> {
+    /// `None` in the middle of a plan.
+    pub start: Option<Rendered<'r>>,
+    pub end: Rendered<'r>,
+    /// The revision whose values `cpgen rollback` has taken.
+    pub rollback_to: Option<u64>,
+}
+
+pub struct History<'a> {
+    session: &'a Session<'a>,
+    /// `None` for a route that changes no manifest.
+    span: Option<Span<'a>>,
+    /// The revision that this run leads to, once it has changed something.
+    revision: Option<Revision>,
+}
+
+impl<'a> History<'a> {
+    pub fn new(session: &'a Session<'a>, span: Option<Span<'a>>) -> History<'a> {
+        History { session, span, revision: None }
+    }
+
+    /// Notes that a stage begins, and passes these points of no return.
+    pub fn begin(&mut self, is_installation: bool, passed: &[String]) -> Result<()> {
+        self.session.hold()?;
+        match self.extend(is_installation, passed) {
             Ok(()) => {}
-            Err(error) if passed.is_empty() => self.console.say(format!("note: the history lacks this run: {error}")),
+            Err(error) if passed.is_empty() => {
+                self.session.console.say(format!("note: the history lacks this run: {error}"))
+            }
             Err(error) => {
                 return Err(Error::Stopped(format!(
                     "stopped before the point of no return `{}`, because cpgen cannot record it in the history, and a later \
@@ -104,68 +153,73 @@ impl Session<'_> {
         Ok(())
     }
 
-    fn extend_history(&mut self, route: &Route, is_installation: bool, passed: &[String]) -> cluster::Result<()> {
+    fn extend(&mut self, is_installation: bool, passed: &[String]) -> cluster::Result<()> {
         match self.revision {
             Some(_) if passed.is_empty() => return Ok(()),
             Some(_) => {}
-            None => self.revision = self.next_revision(route, is_installation)?,
+            None => self.revision = self.next_revision(is_installation)?,
         }
         let Some(mut revision) = self.revision.clone() else { return Ok(()) };
         let new: Vec<String> = passed.iter().filter(|name| !revision.passed.contains(name)).cloned().collect();
         revision.passed.extend(new);
-        self.store_revision(&revision)?;
+        self.store(&revision)?;
         self.revision = Some(revision);
         Ok(())
     }
 
-    pub(super) fn end_revision(&mut self, result: Outcome) {
+    pub fn end(&mut self, result: Outcome) {
         if let Some(revision) = self.revision.take().filter(|revision| !revision.is_reached()) {
-            self.write_revision(&Revision { result, ..revision });
+            self.try_to_store(&Revision { result, ..revision });
         }
     }
 
-    fn next_revision(&self, route: &Route, is_installation: bool) -> cluster::Result<Option<Revision>> {
-        let (Some(first), Some(last)) = (route.legs.first(), route.legs.last()) else { return Ok(None) };
-        let mut revisions = history::read(self.kubectl, self.namespace, self.platform)?;
-        if let Some(found) = self.found_revision(revisions.last(), first, last) {
-            self.write_revision(&found);
+    fn next_revision(&self, is_installation: bool) -> cluster::Result<Option<Revision>> {
+        let (Some(span), cluster) = (&self.span, &self.session.cluster) else { return Ok(None) };
+        let mut revisions = history::read(cluster.kubectl, &cluster.namespace, &cluster.platform)?;
+        if let Some(found) = self.found_revision(revisions.last(), span) {
+            self.try_to_store(&found);
             revisions.push(found);
         }
-        let digest = digest(last.wanted());
+        let (objects, values) = span.end;
+        let digest = digest(objects);
         if let Some(latest) = revisions.last().filter(|latest| latest.digest == digest) {
             let result = if latest.is_reached() { latest.result } else { Outcome::Unfinished };
             return Ok(Some(Revision { result, ..latest.clone() }));
         }
-        let mut next = self.revision_after(revisions.last(), last.values[1], last.wanted());
+        let mut next = self.revision_after(revisions.last(), values, objects);
         if is_installation {
             next.changes = vec!["installed".to_owned()];
         }
-        next.rollback_to = self.rollback_to;
+        next.rollback_to = span.rollback_to;
         let too_many = &revisions[..(revisions.len() + 1).saturating_sub(MOST_REVISIONS)];
-        let names: Vec<ObjectRef> = too_many.iter().map(|old| old.reference(self.platform)).collect();
-        self.kubectl.delete(self.namespace, &names, Cascade::Background)?;
+        let seen: Vec<Value> = too_many.iter().map(|old| old.as_seen(&cluster.platform, &cluster.namespace)).collect();
+        cluster.kubectl.delete_seen(&cluster.namespace, &Vec::from_iter(&seen), Cascade::Background)?;
         Ok(Some(next))
     }
 
-    /// Returns the start of a route as a revision, unless the history has it or it is the middle of a plan.
-    fn found_revision(&self, latest: Option<&Revision>, first: &Leg, last: &Leg) -> Option<Revision> {
-        let start =
-            first.values[0].filter(|_| !first.has_begun && !first.is_rollback && !first.previous().is_empty())?;
-        let start_digest = digest(first.previous());
+    /// Returns the start of a route as a revision, unless the history has it.
+    fn found_revision(&self, latest: Option<&Revision>, span: &Span) -> Option<Revision> {
+        let (objects, Some(start)) = span.start.filter(|(objects, _)| !objects.is_empty())? else { return None };
+        let start_digest = digest(objects);
         let is_known = match latest {
             Some(latest) => {
                 !latest.is_reached()
                     || latest.digest == start_digest
                     || values_of_revision(latest).as_ref() == Some(start)
             }
-            None => start_digest == digest(last.wanted()),
+            None => start_digest == digest(span.end.0),
         };
         if is_known {
             return None;
         }
         let sides = latest.and_then(|latest| values_of_revision(latest)?.open()).zip(start.open());
-        let passed = sides.map(|(old, new)| points_between(&old, &new, self.request)).unwrap_or_default();
-        Some(Revision { result: Outcome::Found, passed, ..self.revision_after(latest, Some(start), first.previous()) })
+        let passed = sides.map(|(old, new)| points_between(&old, &new, self.session.rendering));
+        Some(Revision {
+            result: Outcome::Found,
+            may_have_passed: passed == Some(None),
+            passed: passed.flatten().unwrap_or_default(),
+            ..self.revision_after(latest, Some(start), objects)
+        })
     }
 
     fn revision_after(&self, latest: Option<&Revision>, values: Option<&Saved>, objects: &[Object]) -> Revision {
@@ -173,7 +227,7 @@ impl Session<'_> {
         let plain = Request {
             templates: &Default::default(),
             exceptions: &Exceptions::new(env!("CARGO_PKG_NAME")),
-            ..*self.request
+            ..*self.session.rendering
         };
         let renders_alone =
             |side: &Side| plan::render(side, &plain).is_ok_and(|own| digest(own.objects()) == digest(objects));
@@ -192,14 +246,15 @@ impl Session<'_> {
         }
     }
 
-    fn store_revision(&self, revision: &Revision) -> cluster::Result<()> {
-        self.kubectl.apply(self.namespace, &[&revision.config_map(self.platform)], &ApplyMode::bookkeeping())
+    fn store(&self, revision: &Revision) -> cluster::Result<()> {
+        let cluster = &self.session.cluster;
+        cluster.kubectl.apply(&cluster.namespace, &[&revision.config_map(&cluster.platform)], &ApplyMode::bookkeeping())
     }
 
     /// Stores a revision that the run can do without.
-    fn write_revision(&self, revision: &Revision) {
-        if let Ok(Err(error)) = self.hold().map(|()| self.store_revision(revision)) {
-            self.console.say(format!("note: revision {} is not in the history: {error}", revision.number));
+    fn try_to_store(&self, revision: &Revision) {
+        if let Ok(Err(error)) = self.session.hold().map(|()| self.store(revision)) {
+            self.session.console.say(format!("note: revision {} is not in the history: {error}", revision.number));
         }
     }
 }

@@ -1,71 +1,159 @@
-//! Finds the values that a platform runs with, from which its next change is planned.
+//! Finds the values that a platform runs with, from which its next change is planned. It is pure.
 //!
 //! | source | has | counts if |
 //! |---|---|---|
 //! | the record | all values | they render what the cluster has, or a plan from them is unfinished |
-//! | the applied manifests | the values that shape the workloads | the nodes have the versions, numbers and settings that they render |
+//! | the record of another version of cpgen | all values | the nodes and the provisioned entries are as they say |
+//! | the applied manifests | the values that shape the workloads | always. A StatefulSet that their sync has not reached corrects them |
 //!
-//! Without either, the start is unknown, and a change that needs stages stops.
+//! Without any, the values are unknown, and a change that needs stages stops.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kube_verdict::diff::Status;
 use kube_verdict::source::{Findings, Severity};
 use serde_json::Value;
 
-use super::inventory::{Inventory, Terms, differences, is_node_set, values_of};
 use super::record::Record;
-use crate::change::needs_stages;
+use crate::apply::look::Snapshot;
+use crate::apply::look::inventory::{Inventory, Ownership, differences, is_node_set, values_of};
+use crate::change::accept::Acceptances;
+use crate::change::risks::RiskName;
+use crate::change::{SECTIONS, is_state_file, needs_stages};
 use crate::cluster::ObjectRef;
-use crate::manifest::Object;
-use crate::observe::Observation;
+use crate::manifest::{Object, size_stamp};
+use crate::observe::record::written;
 use crate::pipeline::carried;
 use crate::plan::{self, Request, Side, stage_of};
 
-/// Values that the cluster runs with.
-pub struct Start {
-    pub side: Side,
-    pub objects: Vec<Object>,
-    /// False if they come from the manifests.
-    pub is_recorded: bool,
-    /// True if the cluster has other StatefulSets than they render, so that the first stage would restart more than it says.
-    pub has_drifted: bool,
+pub const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Source {
+    Record,
+    Manifests,
 }
 
-/// Returns the possible starts, the most likely first, or why there is none.
-pub fn candidates(
-    observation: &Observation,
-    terms: &Terms,
-    record: &Record,
-    new: &Side,
-    request: &Request,
-) -> Result<Vec<Start>, String> {
-    let unfinished = record.unfinished();
-    let recorded = record.values.as_ref().and_then(|saved| saved.open()).and_then(|side| {
-        let objects = plan::render(&side, request).ok()?.objects().to_vec();
-        let is_current =
-            unfinished.is_some() || Inventory::new(observation, terms, &objects).differences(&objects).is_empty();
-        is_current.then_some(Start { side, objects, is_recorded: true, has_drifted: false })
-    });
-    let Some(progress) = unfinished else {
-        return recorded.map_or_else(|| of_manifests(observation, terms, new, request), Ok).map(|start| vec![start]);
-    };
-    let mut starts = match (recorded, of_manifests(observation, terms, new, request)) {
-        (None, Err(reason)) => return Err(reason),
-        (recorded, applied) => Vec::from_iter(recorded.into_iter().chain(applied)),
-    };
-    // From the values before it, the unfinished stage runs again. But those are no way back if it has no rollback.
-    if !progress.can_roll_back {
-        starts.reverse();
+/// Values that the cluster runs with.
+pub struct Running {
+    pub side: Side,
+    pub objects: Vec<Object>,
+    pub source: Source,
+    /// When the source was written. It may be empty.
+    pub written: String,
+    /// True if the cluster has other StatefulSets of nodes than they render, so that any apply restarts these.
+    pub has_drifted: bool,
+    /// True if an overlay or a person has given the nodes other numbers, versions or disks.
+    pub has_other_nodes: bool,
+    /// The StatefulSets that the last sync has not reached, and all that this sync should have applied.
+    pub unsynced: Option<(Vec<ObjectRef>, Vec<Object>)>,
+}
+
+/// Where the values may be.
+pub struct Sources<'s> {
+    pub snapshot: &'s Snapshot,
+    pub record: &'s Record,
+    pub ownership: &'s Ownership,
+    pub rendering: &'s Request<'s>,
+}
+
+impl Sources<'_> {
+    /// Returns the values that may run, the most likely first, or why they are unknown. `new` has what the manifests leave out.
+    pub fn running(&self, new: &Side) -> Result<Vec<Running>, String> {
+        let recorded = self.of_record();
+        let Some(progress) = self.record.unfinished() else {
+            return recorded.map_or_else(|| self.of_manifests(new), Ok).map(|running| vec![running]);
+        };
+        let mut candidates = match (recorded, self.of_manifests(new)) {
+            (Some(recorded), Ok(applied)) if !applied.has_other_nodes => vec![recorded, applied],
+            (Some(recorded), _) => vec![recorded],
+            (None, applied) => vec![applied?],
+        };
+        // From the values before it, the unfinished stage runs again. But those are no way back if it has no rollback.
+        if !progress.can_roll_back {
+            candidates.reverse();
+        }
+        Ok(candidates)
     }
-    Ok(starts)
+
+    fn render(&self, side: &Side) -> Result<Vec<Object>, String> {
+        Ok(plan::render(side, self.rendering).map_err(unrenderable)?.objects().to_vec())
+    }
+
+    fn of_record(&self) -> Option<Running> {
+        let Sources { snapshot, record, ownership, .. } = self;
+        let side = record.values.as_ref()?.open()?;
+        let objects = self.render(&side).ok()?;
+        let is_exact = record.unfinished().is_some()
+            || Inventory::new(snapshot, ownership, &objects).differences(&objects).is_empty();
+        let running = Running::new(side, objects, Source::Record, &record.written);
+        if is_exact {
+            return Some(running);
+        }
+        // Another version renders other scripts. What else can differ unnoticed, the manifests know better if they carry values.
+        let has_same_entries = || Provisioned::of(values_of(&running.objects)) == Provisioned::of(&snapshot.objects);
+        let is_plausible = record.version != VERSION && (snapshot.carried().is_none() || has_same_entries());
+        is_plausible.then(|| self.compared(running)).filter(|running| !running.has_other_nodes)
+    }
+
+    fn of_manifests(&self, new: &Side) -> Result<Running, String> {
+        let side = carried_side(self.snapshot, new)?;
+        let (objects, time) = (self.render(&side)?, self.snapshot.carried().map_or("", written));
+        // An older cpgen has not marked its StatefulSets, and its runner has let a sync skip the stages only for this key.
+        let may_have_skipped = Acceptances::new(None, &side.tree).has_key_for(&RiskName::UNSTAGED);
+        let unsynced = |own: &Value| {
+            let live = self.snapshot.find(&ObjectRef::of(own)).filter(|_| own["kind"] == "StatefulSet")?;
+            size_stamp(live).map_or(may_have_skipped, |stamp| Some(stamp) != size_stamp(own)).then_some(live)
+        };
+        let sets: Vec<&Value> = values_of(&objects).filter_map(unsynced).collect();
+        if sets.is_empty() {
+            return Ok(self.compared(Running::new(side, objects, Source::Manifests, time)));
+        }
+        let corrected = plan::with_sizes_of(&side, &sets, self.rendering).map_err(unrenderable)?;
+        let rendered = self.render(&corrected).map_err(|_| OTHER_NODES)?;
+        let running = self.compared(Running::new(corrected, rendered, Source::Manifests, time));
+        let unsynced = Some((sets.into_iter().map(ObjectRef::of).collect(), objects));
+        if running.has_other_nodes { Err(OTHER_NODES.to_owned()) } else { Ok(Running { unsynced, ..running }) }
+    }
+
+    /// Adds how the live nodes differ from the values.
+    fn compared(&self, running: Running) -> Running {
+        // Jobs expire, so that an absent one says nothing.
+        let lasting: Vec<Object> =
+            running.objects.iter().filter(|object| stage_of(object).is_none()).cloned().collect();
+        let transition = Inventory::new(self.snapshot, self.ownership, &lasting).compare(&running.objects, &lasting);
+        let has_other_size = transition.diff.outcomes.iter().any(|outcome| {
+            let replicas =
+                [&outcome.old, &outcome.new].map(|set| set.as_ref().map(|set| &set.stored["spec"]["replicas"]));
+            let is_node = [&outcome.old, &outcome.new].into_iter().flatten().any(|set| is_node_set(&set.stored));
+            // kubectl prunes nothing, so ZooKeeper may still run.
+            is_node && outcome.status != Status::Removed && (replicas[0] != replicas[1] || !outcome.refusals.is_empty())
+        });
+        let sets: Vec<ObjectRef> = values_of(&lasting).filter(|set| is_node_set(set)).map(ObjectRef::of).collect();
+        Running {
+            has_drifted: differences(&transition).iter().any(|name| sets.contains(name)),
+            has_other_nodes: has_other_size || needs_stages(&transition.diff),
+            ..running
+        }
+    }
+}
+
+pub const OTHER_NODES: &str = "the running nodes differ from the values in the applied manifests";
+
+impl Running {
+    fn new(side: Side, objects: Vec<Object>, source: Source, written: &str) -> Running {
+        let written = written.to_owned();
+        Running { side, objects, source, written, has_drifted: false, has_other_nodes: false, unsynced: None }
+    }
 }
 
 /// Returns the values that the applied manifests carry. What these leave out is taken from `new`.
-pub fn carried_side(observation: &Observation, new: &Side) -> Result<Side, String> {
-    let config_map = super::inventory::carried(&observation.objects)
-        .ok_or("the manifests come from an older cpgen, which did not store the values in them")?;
-    side_of(config_map, new)
+pub fn carried_side(snapshot: &Snapshot, new: &Side) -> Result<Side, String> {
+    side_of(
+        snapshot.carried().ok_or("the manifests come from an older cpgen, which did not store the values in them")?,
+        new,
+    )
 }
 
 /// Like [`carried_side`], for one such ConfigMap.
@@ -74,7 +162,7 @@ pub fn side_of(config_map: &Value, new: &Side) -> Result<Side, String> {
 }
 
 /// Says why the carried values are no start, if they render with these errors.
-pub fn unrenderable(findings: Findings) -> String {
+fn unrenderable(findings: Findings) -> String {
     let errors = findings.into_iter().filter(|finding| finding.severity == Severity::Error);
     let reason = errors.map(|finding| finding.sentence).next().unwrap_or_default();
     format!(
@@ -83,24 +171,24 @@ pub fn unrenderable(findings: Findings) -> String {
     )
 }
 
-fn of_manifests(observation: &Observation, terms: &Terms, new: &Side, request: &Request) -> Result<Start, String> {
-    let side = carried_side(observation, new)?;
-    let objects = plan::render(&side, request).map_err(unrenderable)?;
-    let objects = objects.objects().to_vec();
-    // Jobs expire, so that an absent one says nothing.
-    let lasting: Vec<Object> = objects.iter().filter(|object| stage_of(object).is_none()).cloned().collect();
-    let inventory = Inventory::new(observation, terms, &lasting);
-    let transition = inventory.compare(&objects, &lasting);
-    let has_other_nodes = transition.diff.outcomes.iter().any(|outcome| {
-        let replicas = [&outcome.old, &outcome.new].map(|set| set.as_ref().map(|set| &set.stored["spec"]["replicas"]));
-        let is_node = [&outcome.old, &outcome.new].into_iter().flatten().any(|set| is_node_set(&set.stored));
-        // kubectl prunes nothing, so ZooKeeper may still run.
-        is_node && outcome.status != Status::Removed && (replicas[0] != replicas[1] || !outcome.refusals.is_empty())
-    });
-    if has_other_nodes || needs_stages(&transition.diff) {
-        return Err("the running nodes differ from the values in the applied manifests".to_owned());
+/// The topics, users, connectors and schemas that the provisioning Jobs of some manifests want, by section and name.
+#[derive(PartialEq)]
+pub struct Provisioned(BTreeMap<&'static str, BTreeMap<String, Value>>);
+
+impl Provisioned {
+    pub fn of<'v>(objects: impl IntoIterator<Item = &'v Value>) -> Provisioned {
+        let files = objects.into_iter().filter_map(|object| object["data"].as_object()).flatten();
+        let texts = files.filter(|(name, _)| is_state_file(name)).filter_map(|(_, text)| text.as_str());
+        let parts: Vec<Value> = texts.filter_map(|text| text.parse().ok()).collect();
+        let entries = |section| parts.iter().filter_map(|part| part[section].as_object().cloned()).flatten().collect();
+        Provisioned(SECTIONS.into_iter().map(|section| (section, entries(section))).collect())
     }
-    let sets: Vec<ObjectRef> = values_of(&objects).filter(|set| is_node_set(set)).map(ObjectRef::of).collect();
-    let has_drifted = differences(&transition).iter().any(|name| sets.contains(name));
-    Ok(Start { side, objects, is_recorded: false, has_drifted })
+
+    pub fn get(&self, section: &str, name: &str) -> Option<&Value> {
+        self.0.get(section)?.get(name)
+    }
+
+    pub fn entries(&self, section: &str) -> impl Iterator<Item = (&String, &Value)> {
+        self.0.get(section).into_iter().flatten()
+    }
 }

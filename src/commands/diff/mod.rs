@@ -4,7 +4,6 @@ mod origin;
 mod report;
 mod review;
 mod side;
-mod stages;
 
 use std::path::Path;
 

@@ -5,7 +5,7 @@ use kube_verdict::source::{counted, markdown_prose, markdown_text, visible};
 use serde_json::{Value, json};
 
 use super::review::Review;
-use super::stages::Stages;
+use crate::apply::decide::Stages;
 use crate::emit::report::DiffFormat;
 use crate::plan::format::{Rollback, Stage};
 use crate::plan::visible_lines;

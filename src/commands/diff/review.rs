@@ -1,16 +1,16 @@
-//! Judges the change of each platform with its values: its stages, its points of no return, and what the values accept.
+//! Splits a comparison into platforms, and lets [`review`] judge each with its values.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::mem::take;
 
-use kube_verdict::diff::{Diff, Fate, Id, Status};
+use kube_verdict::diff::{Diff, Id, Status};
+use kube_verdict::verdict::Exceptions;
 
 use super::origin::{Origins, PlatformId, Rendered};
-use super::stages::{self, Stages};
-use crate::change::accept::Acceptances;
-use crate::change::risks::UNSTAGED;
-use crate::plan::format::Plan;
-use crate::plan::{Side, of_id};
+use crate::apply::decide::{Change, Stages, review};
+use crate::change::accept::{Acceptances, Objection};
+use crate::plan::{Request, Side};
+use crate::render::Templates;
 use crate::values::Node;
 
 /// What the report says about one platform, beside its objects.
@@ -65,51 +65,29 @@ impl Reviewer<'_> {
         let open = |origins: &Origins| origins.get(home?).and_then(Rendered::open);
         let (old, new, is_own) = (open(self.old), open(self.new), home == Some(&platform));
         let acceptances = new.as_ref().map(|new| Acceptances::new(old.as_ref().map(|old| &old.tree), &new.tree));
-        added_keys.extend(acceptances.iter().flat_map(Acceptances::added).cloned());
-
-        let sides = old.as_ref().zip(new.as_ref()).filter(|_| is_own).map(<[&Side; 2]>::from);
-        let stages = stages::needed(diff, sides, &acceptances.as_ref().map(Acceptances::names).unwrap_or_default());
+        let acceptances = &acceptances.unwrap_or_default();
+        added_keys.extend(acceptances.added().cloned());
         let has_runner = is_own && new.as_ref().is_some_and(has_runner);
-        let plan = if let Some(Stages::Planned(plan)) = &stages { Some(plan) } else { None };
-        plan.inspect(|plan| stages::follow(diff, plan, has_runner));
-        stages::add_points_of_no_return(diff, plan, has_runner);
-
-        let (mut accepted, mut open) = (Vec::new(), Vec::new());
-        let mut is_open = |name: &'static str, text: String| {
-            let text = if is_own { text } else { format!("{platform} {text}") };
-            match acceptances.as_ref().filter(|acceptances| acceptances.covers(name, &text)) {
-                Some(acceptances) => accepted.push((acceptances.key(name, &text), text)),
-                None => {
-                    open.push((name, text));
-                    return true;
-                }
-            }
-            false
+        let change = Change {
+            sides: old.as_ref().zip(new.as_ref()).filter(|_| is_own).map(<[&Side; 2]>::from),
+            acceptances,
+            is_staged: has_runner,
+            minds_unstaged: self.minds_unstaged,
+            other_platform: (!is_own).then(|| platform.to_string()),
         };
-        let text = |object: &Id, sentence: &str| format!("{}: {sentence}", of_id(object));
-        diff.risks.retain(|risk| is_open(risk.rule, text(&risk.object, &risk.sentence)));
-        let lost = diff.claims.iter().filter(|claims| claims.fate == Fate::Lost);
-        let loses_claims = lost.filter(|claims| is_open("lost-pvc", text(&claims.cause, &claims.reason))).count() > 0;
-        // A runner plans nothing if the running manifests carry no values.
-        let is_carried_out = has_runner && old.is_some() && !matches!(stages, Some(Stages::Refused(_)));
-        let is_refused =
-            plan.is_some_and(|plan| stages::avoided_refusals(&mut diff.outcomes, plan).flatten().next().is_some());
-        let is_unstaged = stages.is_some()
-            && !is_carried_out
-            && (!(self.minds_unstaged || is_refused) || is_open(UNSTAGED, unstaged(plan, diff)));
-        // Who accepts `unstaged` carries out the stages, and so gets around these refusals.
-        if let Some(plan) = plan.filter(|_| !is_unstaged) {
-            stages::avoided_refusals(&mut diff.outcomes, plan).for_each(Vec::clear);
+        let (templates, exceptions) = (&Templates::default(), &Exceptions::new(env!("CARGO_PKG_NAME")));
+        let judged = review(diff, change, &Request { templates, exceptions, accepted: &[], cleans_up: false });
+        // The Job of a plan measures these.
+        for name in &judged.names {
+            added_keys.remove(&acceptances.key(&Objection::measured(name)));
         }
-        let lines = acceptances
-            .filter(|_| !open.is_empty())
-            .map(|acceptances| acceptances.lines(open.iter().map(|(name, text)| (*name, text.as_str()))));
+        let lines = new.filter(|_| !judged.open.is_empty()).map(|_| acceptances.lines(&judged.open));
         Review {
-            stages,
+            stages: judged.stages,
             has_runner,
-            is_unstaged,
-            loses_claims,
-            accepted,
+            is_unstaged: judged.is_unstaged,
+            loses_claims: judged.loses_claims,
+            accepted: judged.accepted.into_iter().map(|one| (acceptances.key(&one), one.text)).collect(),
             to_accept: home.cloned().zip(lines),
             platform,
         }
@@ -118,19 +96,6 @@ impl Reviewer<'_> {
 
 fn has_runner(side: &Side) -> bool {
     side.tree.get(&["gitops", "runner"]).is_some_and(|runner| runner.node != Node::Null)
-}
-
-/// Returns the text of the risk `unstaged`, which differs between changes with other stages or versions.
-fn unstaged(plan: Option<&Plan>, diff: &Diff) -> String {
-    let stages = plan.iter().flat_map(|plan| &plan.stages).map(|stage| stage.name());
-    let sets =
-        diff.outcomes.iter().filter(|outcome| outcome.id.kind == "StatefulSet" && outcome.status == Status::Changed);
-    let sizes = sets.filter_map(|outcome| outcome.new.as_ref()).map(|set| {
-        let version = set.stored["metadata"]["labels"]["app.kubernetes.io/version"].as_str().unwrap_or_default();
-        format!("{} x {} {version}", set.stored["spec"]["replicas"], set.id.name)
-    });
-    let parts: Vec<String> = stages.map(str::to_owned).chain(sizes).collect();
-    format!("no runner carries out the stages ({})", parts.join(", "))
 }
 
 /// Moves the outcomes, risks and claims of `diff` into one part for each platform.

@@ -12,7 +12,7 @@ use super::origin::{Origins, PlatformId, Rendered};
 use crate::cli::{Diff, Input, Side};
 use crate::commands::input::{platform, tree_of, wrong_flag};
 use crate::commands::{Failure, exceptions, files};
-use crate::manifest::{drop_marks, is_carried_values, is_runner, reloads};
+use crate::manifest::{drop_marks, is_carried_values, is_runner, reloads, without_size_stamp};
 use crate::pipeline::manifests;
 use crate::render::Templates;
 
@@ -85,7 +85,7 @@ impl SideReader<'_> {
 
     fn object(&self, value: Value, origin: Origin) -> Object {
         let reloads = reloads(&value);
-        Object { reloads, ..Object::new(value, origin, &self.args.namespace, self.minor) }
+        Object { reloads, ..Object::new(without_size_stamp(value), origin, &self.args.namespace, self.minor) }
     }
 
     fn rendered(&self, path: &Path, source: &Arc<Source>, findings: &mut Findings) -> Result<Contents, Failure> {

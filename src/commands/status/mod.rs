@@ -11,7 +11,7 @@ use serde_json::json;
 
 use super::{Failure, Output};
 use crate::cli::{Status, StatusFormat};
-use crate::cluster::{self, ErrorKind, Kubectl, Process, Target};
+use crate::cluster::{self, Aim, ErrorKind, Kubectl, Process, Target};
 use crate::observe::{self, Health, Scope, Verdict};
 
 /// The version of the JSON. New fields do not change it.
@@ -25,19 +25,24 @@ pub fn run(args: &Status, output: &mut Output) -> Result<(), Failure> {
     let failure = |error: cluster::Error| Failure::Io(anyhow::anyhow!("the health is unknown: {error}"));
     let target =
         Target { context: args.context.clone(), kubeconfig: args.kubeconfig.clone(), is_verbose: args.verbose };
+    let aim = Aim::new(&target, None);
     let kubectl = if args.wait { Process::pinned(target).map_err(failure)? } else { Process::new(target) };
     let namespace = match &args.namespace {
         None if !args.all_namespaces => Some(kubectl.default_namespace().map_err(failure)?),
         named => named.clone(),
     };
-    let scope =
-        Scope { namespace: namespace.as_deref(), platform: args.name.as_deref(), reads_all_disks: args.all_disks };
+    let scope = Scope {
+        namespace: namespace.as_deref(),
+        platform: args.name.as_deref(),
+        reads_all_disks: args.all_disks,
+        only_lists: false,
+    };
     let look = || Ok(observe::read_all(&kubectl, scope)?.iter().map(observe::diagnose).collect());
     let mut platforms: Vec<Health> = if args.wait { wait(look, args.timeout) } else { look() }.map_err(failure)?;
     let Some(verdict) = platforms.iter().map(|platform| platform.verdict).max() else {
-        return Err(Failure::Io(anyhow::anyhow!(nothing_found(scope))));
+        return Err(Failure::Io(anyhow::anyhow!(aim.text(&nothing_found(scope)))));
     };
-    platforms.iter_mut().for_each(|platform| aim_commands(platform, args));
+    platforms.iter_mut().for_each(|platform| aim_commands(platform, &aim));
     let text = match args.output {
         StatusFormat::Json => {
             escaped(&format!("{:#}\n", json!({ "format": FORMAT, "health": verdict, "platforms": platforms })))
@@ -97,20 +102,11 @@ fn nothing_found(scope: Scope) -> String {
     }
 }
 
-/// Makes the recommended commands of kubectl go to the cluster that was read.
-fn aim_commands(platform: &mut Health, args: &Status) {
-    let quoted = |word: &str| match word
-        .chars()
-        .all(|character| character.is_ascii_alphanumeric() || "-_./:@".contains(character))
-    {
-        true => word.to_owned(),
-        false => format!("'{}'", word.replace('\'', r"'\''")),
-    };
-    let context = args.context.iter().map(|name| format!(" --context {}", quoted(name)));
-    let kubeconfig = args.kubeconfig.iter().map(|file| format!(" --kubeconfig {}", quoted(&file.to_string_lossy())));
-    let flags: String = context.chain(kubeconfig).collect();
-    let problems = platform.findings.problems.iter_mut().chain(&mut platform.findings.warnings);
-    problems.filter(|problem| problem.next.starts_with("kubectl ")).for_each(|problem| problem.next.push_str(&flags));
+/// Makes the recommended commands go to the cluster that was read.
+fn aim_commands(platform: &mut Health, aim: &Aim) {
+    for problem in platform.findings.problems.iter_mut().chain(&mut platform.findings.warnings) {
+        (problem.next, problem.fix) = (aim.command(&problem.next), aim.text(&problem.fix));
+    }
 }
 
 /// Escapes the characters that JSON allows in strings, but that would control a terminal.

@@ -19,6 +19,15 @@ pub struct PlatformVersion(
 const FIRST: (u32, u32) = (6, 0);
 const LAST_WITH_ZOOKEEPER: (u32, u32) = (7, 9);
 
+/// The newest level of the feature `metadata.version` in each line with KRaft, from Kafka's `MetadataVersion`.
+const METADATA_LEVELS: [(u64, &str); 6] =
+    [(21, "7.9.0"), (25, "8.0.0"), (27, "8.1.0"), (29, "8.2.0"), (30, "8.3.0"), (33, "8.4.0")];
+
+/// Returns the first line that can read metadata of this level. `None` if that is newer than all that cpgen knows.
+pub(crate) fn metadata_line(level: u64) -> Option<PlatformVersion> {
+    METADATA_LEVELS.iter().find(|(newest, _)| level <= *newest).map(|(_, line)| PlatformVersion((*line).to_owned()))
+}
+
 impl PlatformVersion {
     /// Returns the major and minor number. (0, 0) if the text is malformed, which [`platform_version`] has already
     /// reported.

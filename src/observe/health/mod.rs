@@ -127,7 +127,7 @@ impl Health {
         }
         lines.extend(unknown.first().filter(|_| problems.is_empty()).map(|gap| format!("  {}", gap.headline())));
         if problems.len() > MOST {
-            lines.push(format!("  {} more: cpgen status {} -n {}", problems.len() - MOST, self.name, self.namespace));
+            lines.push(format!("  {} more: `cpgen status {} -n {}`", problems.len() - MOST, self.name, self.namespace));
         }
         lines.join("\n")
     }
@@ -253,10 +253,16 @@ fn progress(observation: &Observation, findings: &mut Findings) -> (Fact<Option<
         held.map(|lease| record::holder(lease).to_owned())
     });
     if let (Fact::Known(Some(stage)), Fact::Known(None)) = (&stage, &lock) {
-        let resume = observation.record.known().and_then(Option::as_ref).and_then(record::resume);
+        let stored = observation.record.known().and_then(Option::as_ref);
+        let (resume, forward) = (stored.and_then(record::resume), stored.and_then(record::forward));
         let warning =
             Problem::new("unfinished-plan", stage, "this stage is unfinished, and no `cpgen apply` is working on it");
-        let fix = "Run the `cpgen apply` that began the plan again, with the same values or folder.";
+        let fix = match forward {
+            Some(forward) => {
+                &format!("Finish the rollback. If the older version does not start, go forward again: `{forward}`.")
+            }
+            None => "Run the `cpgen apply` that began the plan again, with the same values or folder.",
+        };
         findings.warning(warning.fix(fix).next(resume.unwrap_or_default()));
     }
     (findings.needed("the stage", stage), findings.needed("the lock", lock))

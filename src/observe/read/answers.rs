@@ -63,7 +63,7 @@ fn reading(function: &str, reply: &str) -> Result<Metrics, String> {
     let is_success = first_line.split(' ').nth(1) == Some("200");
     let metrics = match function {
         "zookeeper" => Some(Metrics::of_zookeeper(reply)).filter(|_| !reply.is_empty()),
-        "jolokia" => Metrics::of_jolokia(reply),
+        "jolokia" | "partitions" => Metrics::of_jolokia(reply),
         "connect" if is_success => Metrics::of_connect(reply),
         _ => is_success.then(|| Metrics::of_exporter(reply)),
     };

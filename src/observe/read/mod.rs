@@ -5,10 +5,10 @@
 
 mod answers;
 mod evidence;
+mod nodes;
 mod survey;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::thread;
 
 use kube_verdict::pod::items;
 use serde_json::Value;
@@ -16,11 +16,12 @@ use time::OffsetDateTime;
 
 use super::rollout::pods_of;
 use super::{Fact, Observation, pod, record};
-use crate::cluster::{Error, ErrorKind, Kubectl, Listing, Query, Result};
+use crate::cluster::{Error, ErrorKind, Kubectl, Listing, MOST_AT_ONCE, Query, Result, at_once, both};
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
 
 pub(crate) use evidence::{reason, warnings};
+pub(crate) use nodes::{MetadataLevel, Partitions, metadata_level, partitions};
 
 pub const POD: &str = "pod";
 const CLAIM: &str = "persistentvolumeclaim";
@@ -31,9 +32,6 @@ const LOCK: &str = "lease.coordination.k8s.io";
 /// How the reason begins if the user lacks a right.
 pub const REFUSAL: &str = "you may not";
 
-/// The number of kubectl processes that one step runs at once.
-const MOST_AT_ONCE: usize = 8;
-
 /// Which platforms are read, and how closely.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Scope<'a> {
@@ -43,11 +41,19 @@ pub(crate) struct Scope<'a> {
     pub platform: Option<&'a str>,
     /// True to enter every pod that has a disk, which takes one call each.
     pub reads_all_disks: bool,
+    /// True to read only objects: no pod is entered, and no log is read.
+    pub only_lists: bool,
 }
 
 /// Returns the observation of one platform, or `None` if it has neither a workload nor a pod.
 pub(crate) fn read(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Option<Observation>> {
-    Ok(read_all(kubectl, Scope { namespace: Some(namespace), platform: Some(platform), reads_all_disks: false })?.pop())
+    Ok(read_all(kubectl, Scope { namespace: Some(namespace), platform: Some(platform), ..Scope::default() })?.pop())
+}
+
+/// Returns the pods of a platform, also those of a takeover, which lack its label.
+pub(crate) fn pods(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Vec<Value>> {
+    let scope = Scope { namespace: Some(namespace), platform: Some(platform), only_lists: true, ..Scope::default() };
+    Ok(read_all(kubectl, scope)?.pop().map(|observation| observation.pods).unwrap_or_default())
 }
 
 /// Returns an observation for each platform that has a workload or a pod.
@@ -78,8 +84,10 @@ pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observ
         for list in [&mut observation.objects, &mut observation.pods] {
             list.sort_by_cached_key(pod::order);
         }
-        survey::run(kubectl, &mut observation, scope.reads_all_disks);
-        evidence::add(kubectl, &mut observation);
+        if !scope.only_lists {
+            survey::run(kubectl, &mut observation, scope.reads_all_disks);
+            evidence::add(kubectl, &mut observation);
+        }
         observation
     };
     Ok(at_once(&Vec::from_iter(&platforms), |platform| observe(*platform)))
@@ -144,26 +152,4 @@ fn why(error: &Error) -> String {
         Some(right) => format!("{REFUSAL} {}", right.replace("resource ", "").replace('"', "")),
         None => error.message.clone(),
     }
-}
-
-fn both<A: Send, B: Send>(first: impl FnOnce() -> A + Send, second: impl FnOnce() -> B + Send) -> (A, B) {
-    thread::scope(|scope| {
-        let second = scope.spawn(second);
-        (first(), joined(second))
-    })
-}
-
-/// Maps in threads. These wait for kubectl, so a pool with one thread for each core would be too small.
-fn at_once<T: Sync, R: Send>(inputs: &[T], call: impl Fn(&T) -> R + Sync) -> Vec<R> {
-    let run_chunk = |chunk: &[T]| {
-        thread::scope(|scope| {
-            let threads: Vec<_> = chunk.iter().map(|input| scope.spawn(|| call(input))).collect();
-            threads.into_iter().map(joined).collect::<Vec<R>>()
-        })
-    };
-    inputs.chunks(MOST_AT_ONCE).flat_map(run_chunk).collect()
-}
-
-fn joined<T>(thread: thread::ScopedJoinHandle<T>) -> T {
-    thread.join().unwrap_or_else(|cause| std::panic::resume_unwind(cause))
 }

@@ -51,10 +51,15 @@ pub fn run(kubectl: &dyn Kubectl, observation: &mut Observation, reads_all_disks
     }
 }
 
+/// Lets one pod run these tasks, and adds the answers. Returns false if the user may not enter pods.
+pub(super) fn ask(kubectl: &dyn Kubectl, observation: &mut Observation, pod: &Value, tasks: Vec<String>) -> bool {
+    carry_out(kubectl, observation, Round(BTreeMap::from([(pod::name(pod), (pod, tasks))])))
+}
+
 /// Returns why a stopping node waits.
 pub fn hold(kubectl: &dyn Kubectl, namespace: &str, pod: &Value) -> Option<String> {
     let mut observation = Observation { namespace: namespace.to_owned(), ..Observation::default() };
-    carry_out(kubectl, &mut observation, Round(BTreeMap::from([(pod::name(pod), (pod, vec!["hold -".to_owned()]))])));
+    ask(kubectl, &mut observation, pod, vec!["hold -".to_owned()]);
     observation.evidence.holds.into_values().next()
 }
 
@@ -108,7 +113,7 @@ fn second_round<'v>(observation: &Observation, running: &'v [Value]) -> Round<'v
 }
 
 /// Returns the task that asks a pod for its state. Jolokia and the REST API answer much faster than the exporter.
-fn question(pod: &Value, host: &str, prefers_exporter: bool) -> Option<String> {
+pub(super) fn question(pod: &Value, host: &str, prefers_exporter: bool) -> Option<String> {
     let task = |function: &str, roles: &str, port: &str| {
         let port = pod::port(pod, port)?;
         Some(format!("{function} {} {roles}{host} {port}", pod::name(pod)))

@@ -30,11 +30,19 @@ get() {
 # jolokia 'ROLES HOST PORT': asks only for what `security.restrictJolokia` allows.
 jolokia() {
   local beans=('log:type=Log,name=Size' 'log:type=LogManager,name=OfflineLogDirectoryCount')
+  beans+=('server:type=MetadataLoader,name=CurrentMetadataVersion')
   [[ ${1%% *} != *b* ]] || beans+=('server:type=ReplicaManager' 'server:type=KafkaServer,name=BrokerState')
   [[ ${1%% *} != *c* ]] ||
     beans+=('controller:type=KafkaController' 'log:type=Log,name=LogEndOffset,topic=__cluster_metadata')
   beans=("${beans[@]/#//jolokia/read/kafka.}")
   get "${1#* }" "${beans[@]/%/,*/Value?ignoreErrors=true}"
+}
+
+# partitions 'HOST PORT': the partitions that a broker has, and those that it leads at their min ISR.
+partitions() {
+  local beans=('log:type=Log,name=Size' 'cluster:type=Partition,name=AtMinIsr' 'server:type=ReplicaManager,name=AtMinIsrPartitionCount')
+  beans=("${beans[@]/#//jolokia/read/kafka.}")
+  get "$1" "${beans[@]/%/,*/Value?ignoreErrors=true}"
 }
 
 exporter() { get "$1" /metrics; }

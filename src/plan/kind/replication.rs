@@ -16,6 +16,7 @@ use kube_verdict::source::Findings;
 
 use super::{rest, scaling};
 use crate::change::replication::{Shift, Shifts};
+use crate::change::risks::MEASURED;
 use crate::model::component::{monitoring, operations};
 use crate::model::task::{Replication, Task, TopicGoal, Transit};
 use crate::plan::Transition;
@@ -23,9 +24,6 @@ use crate::plan::draft::{Draft, State};
 use crate::plan::format::Risk;
 use crate::plan::pins::Pins;
 use crate::plan::step::{Back, Step, Way};
-
-/// The risks that only the Job can see.
-const MEASURED: [&str; 3] = ["few-replicas", "spare-replica", "dynamic-config"];
 
 /// Returns the replicas of the topics that cpgen's own programs create.
 fn own_replicas(state: &State) -> u32 {

@@ -1,0 +1,131 @@
+//! What the course adds under a GitOps tool, which applies a commit itself once the runner has let it pass.
+//!
+//! The tool's overlays are in the cluster, and not in the values. So a commit is compared with what the running values render, and
+//! with the cluster only where these know nothing.
+
+use std::collections::BTreeSet;
+
+use kube_verdict::diff::Diff;
+use serde_json::Value;
+
+use super::course::{Chooser, Way};
+use super::review::{Change, review};
+use super::{Checks, downgrade, pvcs};
+use crate::apply::look::fields::is_scaled_by_hand;
+use crate::apply::look::inventory::{is_node_set, label, values_of};
+use crate::apply::store::running::Running;
+use crate::apply::{Error, LoadedPlan, Result, shortened};
+use crate::change::accept::Objection;
+use crate::change::risks::{MEASURED, RiskName, unplannable};
+use crate::cluster::ObjectRef;
+use crate::manifest::Object;
+use crate::model::resolved::PLATFORM_LABEL;
+use crate::plan::format::Action;
+
+fn component(object: &Value) -> &str {
+    label(object, "app.kubernetes.io/name").unwrap_or_default()
+}
+
+impl Chooser<'_> {
+    /// True in the runner, unless a plan has left work that only cpgen can do.
+    pub fn may_leave_to_tool(&self) -> bool {
+        self.tool.is_some() && self.record().unfinished().is_none() && !self.record().has_leftover_moves
+    }
+
+    /// Returns the objects before a change. The manifests do not carry topics, users, connectors, schemas and queries.
+    pub fn before_change(&self, running: &Running) -> Vec<Value> {
+        let snapshot = self.inputs.snapshot;
+        let has_entries =
+            |object: &&Value| object["kind"] == "ConfigMap" && ["provisioning", "ksql"].contains(&component(object));
+        let with_scale = |rendered: &Value| {
+            let mut object = rendered.clone();
+            let live = Some(rendered).filter(|set| is_node_set(set)).and_then(|set| snapshot.find(&ObjectRef::of(set)));
+            if let Some(replicas) = live.filter(|live| is_scaled_by_hand(live)).map(|live| &live["spec"]["replicas"])
+                && replicas.as_u64() > rendered["spec"]["replicas"].as_u64()
+            {
+                object["spec"]["replicas"] = replicas.clone();
+            }
+            object
+        };
+        let live = snapshot.objects.iter().filter(|object| label(object, PLATFORM_LABEL) == Some(&snapshot.platform));
+        let rendered = values_of(&running.objects).filter(|object| !has_entries(object)).map(with_scale);
+        rendered.chain(live.filter(has_entries).cloned()).collect()
+    }
+
+    /// Lets the tool apply `objects`, unless one of the `risks` of that `diff` is open, or a pod would come back with less.
+    pub fn leave_to_tool(&mut self, objects: &[Object], risks: Vec<Objection>, diff: &Diff) -> Way {
+        let snapshot = self.inputs.snapshot;
+        self.course.objections.extend(risks.into_iter().chain(pvcs::orphaned(snapshot, objects)));
+        self.course.checks = Checks::of_sync(diff, snapshot);
+        self.course.checks.downgrades = downgrade::of_sync(objects, snapshot);
+        Way::LeftToTool
+    }
+
+    /// Judges a commit against the live objects, because the running values are unknown for this reason.
+    pub fn sync_from_unknown(&mut self, objects: &[Object], reason: &str) -> Result<Way> {
+        self.course.standing.ownership.trusts_labels = true;
+        let mut diff = self.inventory(objects).compare(&[], objects).diff;
+        let acceptances = &self.course.acceptances;
+        let change = Change { sides: None, acceptances, is_staged: true, minds_unstaged: true, other_platform: None };
+        let review = review(&mut diff, change, self.inputs.rendering);
+        if review.is_unstaged {
+            return Err(Error::Stopped(format!(
+                "this change needs stages, and the runner does not know the values that run, because {reason}; first merge \
+                 a commit without this change"
+            )));
+        }
+        Ok(self.leave_to_tool(objects, [review.accepted, review.open].concat(), &diff))
+    }
+
+    /// Returns the refusal for values without a plan. In the runner, it has the keys that let the planner take these `risks`.
+    pub fn unplannable(&self, error: Error, risks: &[Objection]) -> Error {
+        let fatal: Vec<&Objection> = risks.iter().filter(|one| unplannable().any(|name| one.risk == *name)).collect();
+        match self.tool.is_some() && !fatal.is_empty() {
+            true => Error::Stopped(format!(
+                "{}. In the values, that is `{}`",
+                error.line(),
+                self.course.acceptances.line(fatal)
+            )),
+            false => error,
+        }
+    }
+
+    /// The stages would remove what an overlay has added, and the tool would restart the pods again to bring it back.
+    pub fn object_to_overlays(&mut self, running: &Running, objects: &[Object]) {
+        let differing = |objects: &[Object]| {
+            // The manifests do not carry the topics and users that these objects were rendered from.
+            let known: Vec<Object> =
+                objects.iter().filter(|object| component(&object.value) != "provisioning").cloned().collect();
+            self.inventory(&known).differences(&known)
+        };
+        let matching = |objects: &[Object]| {
+            let differing = differing(objects);
+            Vec::from_iter(values_of(objects).map(ObjectRef::of).filter(|name| !differing.contains(name)))
+        };
+        let mut differences = differing(&running.objects);
+        // A sync that has failed half-way is no overlay.
+        if let Some((sets, synced)) = &running.unsynced {
+            let explained: BTreeSet<ObjectRef> =
+                [sets.clone(), matching(synced), matching(objects)].into_iter().flatten().collect();
+            differences
+                .retain(|name| !explained.contains(name) && values_of(synced).any(|own| ObjectRef::of(own) == *name));
+        }
+        if !differences.is_empty() {
+            let text = format!(
+                "{} in the cluster differ from what the previous values render, and the stages would undo that; move overlays \
+                 and `postBuild` into `patches`, and merge another version of cpgen, connectors or queries apart from this change",
+                shortened(&differences)
+            );
+            self.course.objections.push(Objection::new(RiskName::UNEXPECTED_STATE, text));
+        }
+    }
+
+    /// Tells the user of a runner the keys for the risks that only the Job of a plan can find.
+    pub fn name_measured_risks(&mut self, plan: &LoadedPlan) {
+        let measures = |action: &Action| matches!(action, Action::RunJob { stage, .. } if stage == "replicas");
+        if self.tool.is_some() && plan.plan.stages.iter().flat_map(|stage| &stage.edge.actions).any(measures) {
+            let keys = MEASURED.map(|name| self.course.acceptances.key(&Objection::measured(name))).join(", ");
+            self.note(format!("note: if a Job of this plan stops at a risk, its key for `accept` is one of: {keys}"));
+        }
+    }
+}

@@ -1,0 +1,67 @@
+//! Reads what the objects of a platform do not show: the identity of the cluster, Secrets and classes, and Kafka's own state.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::{Connection, unless_forbidden};
+use crate::apply::Result;
+use crate::apply::decide::Checks;
+use crate::cluster::{ObjectRef, Outline};
+use crate::manifest::json::text;
+use crate::observe::{self, Fact, MetadataLevel, Partitions};
+
+/// The answers to [`Checks`]. What they have not asked for is `None` or empty.
+#[derive(Default)]
+pub struct Facts {
+    pub namespace: String,
+    /// The URL of the API server, or the UID of the namespace `kube-system`. `None` if it cannot be read.
+    pub cluster: Option<String>,
+    /// The required objects that exist, by kind. A kind that the user may not read is missing.
+    pub outlines: BTreeMap<&'static str, Vec<Outline>>,
+    /// The PVCs of the pods that stop. `None` if the user may not read them.
+    pub claims: Option<Vec<Value>>,
+    pub metadata_level: Option<MetadataLevel>,
+    pub partitions: Option<Fact<Partitions>>,
+}
+
+/// True if `kubernetes.cluster` has the URL of the API server.
+pub fn is_url(cluster: &str) -> bool {
+    cluster.contains("://")
+}
+
+impl Connection<'_> {
+    pub fn facts(&self, checks: &Checks) -> Result<Facts> {
+        let Connection { kubectl, namespace, .. } = self;
+        let mut facts = Facts { namespace: namespace.clone(), ..Facts::default() };
+        facts.cluster = match &checks.cluster {
+            Some(cluster) if is_url(cluster) => kubectl.url()?,
+            Some(_) => {
+                let found =
+                    unless_forbidden(kubectl.get(namespace, &[ObjectRef::new("", "Namespace", "kube-system")]))?;
+                found.and_then(|mut found| found.pop()).map(|found| text(&found, "/metadata/uid").to_owned())
+            }
+            None => None,
+        };
+        let mut names: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        for requirement in checks.requirements() {
+            // Only a list of all classes shows the default one.
+            let name = Some(requirement.name.as_str()).filter(|_| !requirement.kind.ends_with("Class"));
+            names.entry(requirement.kind).or_default().extend(name);
+        }
+        for (kind, names) in names {
+            let found = unless_forbidden(kubectl.outlines(namespace, kind, &Vec::from_iter(names)))?;
+            facts.outlines.extend(found.map(|found| (kind, found)));
+        }
+        let claims = checks.stopping.iter().flat_map(|pod| &pod.claims).map(|claim| ObjectRef::pvc(claim));
+        facts.claims = unless_forbidden(kubectl.get(namespace, &Vec::from_iter(claims)))?;
+        let needs_partitions = checks.needs_partitions();
+        if needs_partitions || !checks.downgrades.is_empty() {
+            let pods = self.list(&self.query(&["pod"]))?;
+            facts.partitions = needs_partitions.then(|| observe::partitions(*kubectl, namespace, &pods));
+            facts.metadata_level =
+                checks.downgrades.first().map(|_| observe::metadata_level(*kubectl, namespace, &pods));
+        }
+        Ok(facts)
+    }
+}
