@@ -21,6 +21,8 @@ pub mod monitoring;
 mod moved;
 mod observe;
 pub mod overview;
+#[doc(hidden)]
+pub mod passwords;
 pub mod pipeline;
 mod plan;
 pub mod reach;

@@ -56,7 +56,7 @@ impl Error {
         let kind = SIGNS.iter().find(|(_, words)| is_said(words)).map_or(ErrorKind::Unavailable, |(kind, _)| *kind);
         // After a refused apply, kubectl repeats the whole patch, and the reason comes last.
         let reason = lines.iter().filter(|line| !line.starts_with('{')).take(6).copied().collect::<Vec<_>>().join(" ");
-        Error::new(kind, format!("kubectl {verb}: {}", reason.trim()))
+        Error::new(kind, format!("kubectl {verb}: {}", crate::passwords::scrub(reason.trim())))
     }
 }
 

@@ -267,7 +267,7 @@ impl Kubectl for Process {
         let mut arguments = vec!["logs", request.pod];
         arguments.extend(container.as_deref().into_iter().chain(tail.as_deref()));
         arguments.extend(request.is_previous.then_some("--previous"));
-        self.run_in(request.namespace, &arguments, String::new())
+        self.run_in(request.namespace, &arguments, String::new()).map(|log| crate::passwords::scrub(&log))
     }
 
     fn exec(&self, request: &Exec) -> Result<String> {

@@ -19,7 +19,6 @@ mod kustomize;
 mod lint;
 mod one_dash;
 mod plan;
-mod redaction;
 mod render;
 mod report;
 mod repository;
@@ -42,9 +41,9 @@ use kube_verdict::source::{is_hidden, visible};
 
 use crate::cli::{Cli, Colour, Command};
 use crate::model::part::version::newer_kubernetes;
+use crate::passwords::without_secrets;
 use crate::terminal::{count, report};
 pub use failure::Failure;
-use redaction::without_secrets;
 pub use schema::{commented_defaults, json_schema};
 #[doc(hidden)]
 pub use {crate::apply::Host, apply::Prepared, running::Operation};

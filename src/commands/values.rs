@@ -6,10 +6,10 @@ use std::sync::Arc;
 use kube_verdict::source::{Finding, Findings, Place, Severity, Source};
 use kube_verdict::verdict::{Examined, Exceptions, Found, Outcome, Status};
 
-use super::redaction::without_secrets;
 use super::{Failure, input, render};
 use crate::cli::Input;
 use crate::model::defaults;
+use crate::passwords::without_secrets;
 use crate::render::Templates;
 use crate::values::Tree;
 

@@ -6,6 +6,7 @@
 use serde_json::Value;
 
 use crate::manifest::json::text;
+use crate::passwords::scrub;
 
 /// Words in the errors after which Kafka's servers end, in lower case.
 const FATAL: [&str; 7] =
@@ -75,10 +76,10 @@ pub fn fatal_cause(log: &str) -> String {
     entries[..=first].iter().rev().take(NEARBY).find(explains).unwrap_or(fatal).root()
 }
 
-/// Returns the innermost cause in a stack trace.
+/// Returns the innermost cause in a stack trace, without its secrets.
 pub fn root_of_trace(trace: &str) -> String {
     let innermost = trace.lines().rev().find_map(|line| line.strip_prefix("Caused by: "));
-    innermost.or(trace.lines().next()).unwrap_or_default().to_owned()
+    scrub(innermost.or(trace.lines().next()).unwrap_or_default())
 }
 
 /// Returns the message and the innermost cause of the latest error that has one of these texts in its message.

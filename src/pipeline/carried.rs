@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 use crate::manifest::json::text;
 use crate::manifest::{CARRIED_VALUES, Object, RELOAD_ANNOTATION};
 use crate::model::component::kafka::INHERITED;
-use crate::model::resolved::looks_secret;
 use crate::model::{NOT_INHERITED, Platform, Values, defaults};
+use crate::passwords::{WITHHELD, withhold};
 use crate::values::{Entry, Map, Node, Tree, from_value, layer, parse, write};
 
 const FORMAT: &str = "1";
@@ -21,7 +21,6 @@ const FILE: &str = "values.yaml";
 
 /// The entries of provisioning, and the settings of the user's own templates, which may render Secrets.
 const LEFT_OUT: [&str; 8] = ["topics", "users", "clientQuotas", "groups", "connectors", "schemas", "teams", "extra"];
-const WITHHELD: &str = "(withheld)";
 
 /// A client-side apply copies the ConfigMap into an annotation of at most 256 KiB, with escapes.
 const MOST_BYTES: usize = 120 << 10;
@@ -65,7 +64,8 @@ pub(super) fn sections(tree: &Tree, typed: &Value) -> Map {
         let Some(mut value) = section_overlay(defaults().get(&[key]), &entry.value, &typed[key]) else {
             continue;
         };
-        withhold(key, &mut value);
+        withhold_queries(&mut value);
+        withhold(&mut value);
         sections.insert(key.clone(), Entry { key: entry.key.clone(), value });
     }
     sections
@@ -230,33 +230,11 @@ fn withheld() -> Tree {
     Tree::scalar(WITHHELD, true, Place::of_default())
 }
 
-/// Replaces what looks like a secret, and queries, which can be large and hold passwords. A list goes as a whole.
-fn withhold(key: &str, tree: &mut Tree) {
-    let is_section = matches!(tree.node, Node::Map(_)) && tree.get(&["value"]).is_none();
-    if key == "queries" || !is_section && has_secret(key, tree) {
-        *tree = withheld();
-    } else if let Node::Map(map) = &mut tree.node {
-        // A reference has the name of a Secret, and the name of a key in it.
-        let is_reference = |inner: &str| ["secret", "key"].contains(&inner) && key != "config" && key != "env";
-        let unsure = map.iter_mut().filter(|(inner, _)| !is_reference(inner));
-        unsure.for_each(|(inner, entry)| withhold(inner, &mut entry.value));
-    }
-}
-
-fn has_secret(key: &str, tree: &Tree) -> bool {
-    match &tree.node {
-        Node::Null => false,
-        // `-Dssl.keystore.password=...`
-        Node::Scalar { text, .. } => {
-            looks_secret(key, text) || text.split_once('=').is_some_and(|(name, value)| looks_secret(name, value))
-        }
-        Node::List(items) => items.iter().any(|item| has_secret(key, item)),
-        Node::Map(map) => {
-            // A variable is `KEY: { value: ... }` in values, and `{ name: KEY, value: ... }` in a pod.
-            let name = map.get("name").map(|name| name.value.to_json());
-            let variable = name.as_ref().and_then(Value::as_str).unwrap_or(key);
-            map.iter().any(|(inner, entry)| has_secret(if inner == "value" { variable } else { inner }, &entry.value))
-        }
+/// Replaces the queries of ksqlDB, which can be large.
+fn withhold_queries(tree: &mut Tree) {
+    let Node::Map(map) = &mut tree.node else { return };
+    for (key, entry) in map {
+        if key == "queries" { entry.value = withheld() } else { withhold_queries(&mut entry.value) }
     }
 }
 

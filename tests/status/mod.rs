@@ -3,6 +3,7 @@
 
 mod causes;
 mod facts;
+mod passwords;
 mod peer;
 mod report;
 mod site;

@@ -13,6 +13,7 @@ const VALUES: &str = "{ schemaRegistry: { enabled: false }, connect: { enabled: 
 fn report(site: &Site) -> BTreeMap<String, String> {
     let run = site.cpgen(&["report", "orders", "-n", "streaming", "-o", "report.tar.gz"]);
     assert_eq!(run.code, 0, "{}", run.stderr);
+    assert!(run.stderr.contains("read it before you share it"), "{}", run.stderr);
     assert!(!site.folder.read("calls").contains("secret"));
     let packed = std::fs::File::open(site.folder.0.join("report.tar.gz")).unwrap();
     let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(packed));
@@ -45,6 +46,9 @@ fn it_has_status_objects_events_and_logs_and_no_password() {
     site.write("orders-kafka-1", "previous", "ERROR the first run, at jdbc:postgresql://db/shop?password=planted-14\n");
     site.warn("Pod", "orders-kafka-1", "Readiness probe failed: login with planted-12");
     site.write("orders-kafka-2", "log", "ERROR RequestHeader(apiKey=FETCH, apiVersion=17)\n");
+    let forms = "http.headers=X-Auth-Key:planted\nhttps://a/c?sv=1&sig=planted\nmongodb://u:planted/planted@db\n\
+                 curl -u admin:planted http://connect\nCREATE USER a IDENTIFIED BY 'planted'\n<password>planted</password>\n";
+    site.write("orders-kafka-0", "log", forms);
     site.warn("Pod", "another-team-0", "not ours");
     let files = report(&site);
     for (path, content) in &files {
@@ -52,6 +56,7 @@ fn it_has_status_objects_events_and_logs_and_no_password() {
     }
     for (path, text) in [
         ("logs/orders-kafka-2/kafka.log", "apiKey=FETCH"),
+        ("logs/orders-kafka-0/kafka.log", "<password>(redacted)</password>"),
         ("status.txt", "not healthy"),
         ("status.json", "\"health\": \"unhealthy\""),
         ("events.txt", "Readiness probe failed"),

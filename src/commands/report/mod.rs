@@ -1,7 +1,5 @@
 //! `cpgen report`: one archive with all that a bug report needs. It asks for no Secret.
 
-mod scrub;
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -24,7 +22,7 @@ use crate::cluster::{ErrorKind, Kubectl, Logs, ObjectRef, Process, Query};
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::{self, pod, record};
-use scrub::Scrubber;
+use crate::passwords::Scrubber;
 
 /// The version of the layout of the archive.
 const FORMAT: u32 = 1;
@@ -68,6 +66,7 @@ pub fn run(args: &Report, output: &mut Output) -> Result<(), Failure> {
         save(&path, &archive).map_err(|error| Failure::io("write", &path, error))?;
         output.messages.push_str(&format!("wrote {}\n", visible(path.display())));
     }
+    output.messages.push_str("note: read it before you share it, because cpgen cannot recognise every password\n");
     if gaps > 0 {
         output
             .messages

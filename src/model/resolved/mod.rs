@@ -20,7 +20,6 @@ mod kept;
 mod labels;
 mod naming;
 mod object;
-mod passwords;
 mod placement;
 mod pod;
 mod properties;
@@ -34,6 +33,8 @@ mod token_urls;
 mod topics;
 mod volumes;
 
+pub use crate::passwords::holds_secret;
+pub(crate) use crate::passwords::looks_secret;
 pub use access::protect;
 pub(crate) use access::{clients_rule, open_rule, policy, ports};
 pub use amounts::{brokers_needed, check_resources, counts_brokers};
@@ -65,8 +66,6 @@ pub(crate) use labels::{POOL as POOL_LABEL, POOL_ROLE, STAGE_ROLE, TEAM as TEAM_
 pub use naming::{DEPLOYMENT, JOB, STATEFUL_SET, check as check_naming, object_name, release};
 pub(crate) use naming::{headless_service, kept, service as service_name};
 pub use object::TemplateObject;
-pub use passwords::holds_secret;
-pub(crate) use passwords::looks_secret;
 pub(crate) use placement::affinity;
 pub(crate) use pod::probe;
 pub use pod::{Handler, Java, METRICS, NamedPort, env, env_from_field};

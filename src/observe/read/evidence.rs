@@ -11,6 +11,7 @@ use crate::observe::cause::{self, LogSource};
 use crate::observe::health::{clients, workloads};
 use crate::observe::rollout;
 use crate::observe::{Evidence, Fact, Observation, log, pod};
+use crate::passwords::scrub_messages;
 
 /// A broker with many partitions logs thousands of lines between its fatal error and its end.
 const TAIL_LINES: usize = 5000;
@@ -47,7 +48,7 @@ pub fn add(kubectl: &dyn Kubectl, observation: &mut Observation) {
     let (logs, events) = both(|| logs(kubectl, namespace, &sources), events);
     observation.evidence.logs = logs;
     match events {
-        Some(Ok(events)) => observation.evidence.events = events,
+        Some(Ok(events)) => observation.evidence.events = scrubbed(events),
         Some(Err(error)) => drop(observation.unread.insert("event".to_owned(), why(&error))),
         None => {}
     }
@@ -55,9 +56,12 @@ pub fn add(kubectl: &dyn Kubectl, observation: &mut Observation) {
 
 /// Returns why a workload or Job does not get on. Empty if nothing is in its way. `events` are the warnings of its namespace.
 pub(crate) fn reason(kubectl: &dyn Kubectl, object: &Value, pods: &[Value], events: &[Value]) -> String {
+    let (mut object, pods, events) = (object.clone(), &scrubbed(pods.to_vec()), scrubbed(events.to_vec()));
+    scrub_messages(&mut object);
+    let object = &object;
     let Some(pod) = cause::suspects(object, pods).into_iter().next() else {
         let is_stuck = workloads::lacks_pods(object, pods) || rollout::has(object, "Failed");
-        return cause::of_controller(object, events)
+        return cause::of_controller(object, &events)
             .filter(|_| is_stuck)
             .or_else(|| obstacle(kubectl, object, pods))
             .unwrap_or_default();
@@ -67,11 +71,16 @@ pub(crate) fn reason(kubectl: &dyn Kubectl, object: &Value, pods: &[Value], even
     let may_hold = pod::is_stopping(pod) && pod::is_kafka_node(pod) && pod::is_running(pod);
     let hold = may_hold.then(|| survey::hold(kubectl, namespace, pod)).flatten();
     let evidence = Evidence {
-        events: events.to_vec(),
+        events,
         logs: logs(kubectl, namespace, &source),
         holds: hold.map(|hold| (pod::name(pod).to_owned(), hold)).into_iter().collect(),
     };
     format!("{}: {}", pod::name(pod), cause::of_pod(pod, &evidence).text)
+}
+
+fn scrubbed(mut objects: Vec<Value>) -> Vec<Value> {
+    objects.iter_mut().for_each(scrub_messages);
+    objects
 }
 
 /// Returns what holds up a Job whose pod runs.

@@ -19,6 +19,7 @@ use super::{Fact, Observation, pod, record};
 use crate::cluster::{Error, ErrorKind, Kubectl, Listing, Query, Result};
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
+use crate::passwords::scrub_messages;
 
 pub(crate) use evidence::{reason, warnings};
 
@@ -86,7 +87,8 @@ pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observ
 }
 
 impl Observation {
-    fn add(&mut self, object: Value) {
+    fn add(&mut self, mut object: Value) {
+        scrub_messages(&mut object);
         match text(&object, "/kind") {
             "Pod" => self.pods.push(object),
             "PersistentVolumeClaim" => self.claims.push(object),

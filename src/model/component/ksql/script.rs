@@ -8,6 +8,7 @@ use kube_verdict::source::{Finding, Findings, Place, excerpt};
 use crate::model::part::file::Loaded;
 use crate::model::part::sql;
 use crate::model::resolved::Context;
+use crate::passwords::scrub;
 
 const OPEN_COMMENT: &str = "a comment that begins with `/*` never ends";
 
@@ -33,7 +34,7 @@ impl Script<'_> {
         self.check_slips(findings, RULE, &script.statements, &starts);
         let starts: HashMap<&String, usize> = script.statements.iter().zip(starts).rev().collect();
         for other in sql::statements(self.text).1 {
-            let sentence = format!("ksqlDB does not remember if `{}` has run", excerpt(&other.text));
+            let sentence = format!("ksqlDB does not remember if `{}` has run", shown(&other.text));
             self.error(findings, RULE, starts.get(&other.text).copied(), sentence, other.fix);
         }
     }
@@ -45,7 +46,7 @@ impl Script<'_> {
         let (script, (starts, open)) = (split(self.text), offsets(self.text));
         let kinds: Vec<Kind> = script.statements.iter().map(|statement| Kind::of(statement)).collect();
         for ((statement, kind), start) in script.statements.iter().zip(&kinds).zip(&starts) {
-            let sentence = format!("headless ksqlDB does not start with `{}`", excerpt(statement));
+            let sentence = format!("headless ksqlDB does not start with `{}`", shown(statement));
             match kind {
                 Kind::Property | Kind::Declaration | Kind::Query => {}
                 // Only a statement that cpgen recognizes is an error.
@@ -78,7 +79,7 @@ impl Script<'_> {
     fn check_slips(&self, findings: &mut Findings, rule: &'static str, statements: &[String], starts: &[usize]) {
         for (statement, start) in statements.iter().zip(starts) {
             if let Some((sentence, fix)) = slip(statement) {
-                self.warning(findings, rule, Some(*start), &format!("{sentence}: `{}`", excerpt(statement)), fix);
+                self.warning(findings, rule, Some(*start), &format!("{sentence}: `{}`", shown(statement)), fix);
             }
         }
     }
@@ -106,5 +107,10 @@ impl Script<'_> {
 
 fn open_quote(statements: &[String]) -> (String, &'static str) {
     let last = statements.last().map_or("", String::as_str);
-    (format!("a quote in `{}` is never closed", excerpt(last)), "close it; write a quote inside of a string twice")
+    (format!("a quote in `{}` is never closed", shown(last)), "close it; write a quote inside of a string twice")
+}
+
+/// Returns the beginning of a statement, which may have the password of a connector.
+fn shown(statement: &str) -> String {
+    excerpt(&scrub(statement))
 }

@@ -1,7 +1,7 @@
 //! Removes passwords from the objects and logs of a report.
 //!
-//! A line that names a secret loses everything after that name. Each value that is found so in an object is also removed wherever
-//! else it stands, because programs repeat their configuration in errors.
+//! Strangers read it, so this goes further than [`scrub`]. A line that names a secret loses everything after that name. Each value
+//! that is found so in an object is also removed wherever else it stands, because programs repeat their configuration in errors.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -9,9 +9,8 @@ use std::sync::LazyLock;
 use regex::Regex;
 use serde_json::Value;
 
-use crate::model::resolved::looks_secret;
+use super::{REDACTED, looks_secret, scrub};
 
-const REDACTED: &str = "(redacted)";
 /// Shorter values are also ordinary words and numbers.
 const SHORTEST: usize = 5;
 
@@ -27,12 +26,12 @@ static MARKS: LazyLock<Option<Regex>> = LazyLock::new(|| {
     Regex::new(&format!("(?i){}", marks.join("|"))).ok()
 });
 
-/// The password of a URL, or of Oracle's JDBC.
+/// The password of a URL, or of Oracle's JDBC, which is then removed everywhere.
 static LOGINS: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r"(://[^/@\s:]*:|jdbc:oracle:\w+:[^/@:\s]+/)([^\s/]+)@").ok());
 
 #[derive(Default)]
-pub struct Scrubber {
+pub(crate) struct Scrubber {
     /// The secrets that it has found in objects.
     known: BTreeSet<String>,
 }
@@ -139,11 +138,11 @@ impl Scrubber {
             {
                 block = Some(depth);
             }
-            scrubbed.push_str(&logins.replace_all(kept, format!("${{1}}{REDACTED}@")));
+            scrubbed.push_str(kept);
             scrubbed.push_str(if secret.trim().is_empty() { "" } else { REDACTED });
             scrubbed.push_str(&whole[line.len()..]);
         }
-        scrubbed
+        scrub(&scrubbed)
     }
 
     /// Returns the function that removes all known secrets from a text.

@@ -1,3 +1,5 @@
+//! Keeps secrets out of the lines that findings show.
+
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
@@ -7,7 +9,7 @@ use kube_verdict::source::{Finding, Findings, Source};
 /// Returns the findings in order, without the lines of files that may contain a Secret. Values files contain none, but
 /// somebody may name a manifest by mistake, or write a password. A finding about a password has no text, so that other
 /// findings must not show its line either.
-pub fn without_secrets(findings: Findings) -> Vec<Finding> {
+pub(crate) fn without_secrets(findings: Findings) -> Vec<Finding> {
     let findings = findings.sorted();
     let places = findings.iter().filter_map(|finding| finding.place.as_ref());
     let hidden: HashSet<(String, usize)> = places

@@ -1,0 +1,132 @@
+//! Finds the secrets in values.
+
+use kube_verdict::source::Place;
+
+use super::{REDACTED, WITHHELD, first_secret, looks_secret};
+use crate::values::{Node, Tree};
+
+/// A value that looks like a secret, or like the mask that cpgen shows in place of one.
+pub(crate) struct Secret<'t> {
+    /// Keys of maps, and indices of lists.
+    pub path: Vec<String>,
+    pub text: &'t str,
+    pub place: &'t Place,
+}
+
+impl Secret<'_> {
+    pub fn is_mask(&self) -> bool {
+        is_mask(self.text)
+    }
+}
+
+/// Returns the secrets that the user has set, in the order of the tree.
+pub(crate) fn places(tree: &Tree) -> Vec<Secret<'_>> {
+    let mut search = Search { skips_defaults: true, path: Vec::new(), found: Vec::new() };
+    search.visit("", tree);
+    search.found
+}
+
+/// Replaces each secret by [`WITHHELD`]. A list or a variable goes as a whole.
+pub(crate) fn withhold(tree: &mut Tree) {
+    let mut search = Search { skips_defaults: false, path: Vec::new(), found: Vec::new() };
+    search.visit("", tree);
+    for path in Vec::from_iter(search.found.into_iter().map(|secret| secret.path)) {
+        withhold_at(tree, &path);
+    }
+}
+
+fn withhold_at(tree: &mut Tree, path: &[String]) {
+    match (&mut tree.node, path) {
+        (Node::Map(map), [key, rest @ ..]) if !map.contains_key("value") => {
+            map.get_mut(key).into_iter().for_each(|entry| withhold_at(&mut entry.value, rest));
+        }
+        _ => *tree = Tree::scalar(WITHHELD, true, Place::of_default()),
+    }
+}
+
+fn is_mask(text: &str) -> bool {
+    text == WITHHELD || text.contains(REDACTED)
+}
+
+enum Step<'t> {
+    Key(&'t str),
+    Index(usize),
+}
+
+struct Search<'t> {
+    skips_defaults: bool,
+    path: Vec<Step<'t>>,
+    found: Vec<Secret<'t>>,
+}
+
+impl<'t> Search<'t> {
+    /// `name` is what the value is called: its key, the name of its variable, or the flag before it.
+    fn visit(&mut self, name: &str, tree: &'t Tree) {
+        match &tree.node {
+            Node::Null => {}
+            Node::Scalar { .. } if self.skips_defaults && tree.place.is_default() => {}
+            Node::Scalar { text, .. } => {
+                if self.is_secret(name, text) {
+                    let word = |step: &Step| match step {
+                        Step::Key(key) => (*key).to_owned(),
+                        Step::Index(index) => index.to_string(),
+                    };
+                    self.found.push(Secret { path: self.path.iter().map(word).collect(), text, place: &tree.place });
+                }
+            }
+            Node::List(items) => {
+                let mut flag = None;
+                for (index, item) in items.iter().enumerate() {
+                    let own = scalar(item).filter(|word| word.starts_with('-'));
+                    self.below(Step::Index(index), flag.filter(|_| own.is_none()).unwrap_or(name), item);
+                    flag = own.filter(|word| !word.contains('='));
+                }
+            }
+            Node::Map(map) => {
+                // A variable is `KEY: { value: ... }` in values, and `{ name: KEY, value: ... }` in a pod.
+                let variable = tree.get(&["name"]).and_then(scalar).unwrap_or(name);
+                for (key, entry) in map {
+                    let is_name = self.names_a_secret(name, key, tree);
+                    let name = if key == "value" { variable } else { key };
+                    self.below(Step::Key(key), if is_name { "" } else { name }, &entry.value);
+                }
+            }
+        }
+    }
+
+    fn below(&mut self, step: Step<'t>, name: &str, tree: &'t Tree) {
+        self.path.push(step);
+        self.visit(name, tree);
+        self.path.pop();
+    }
+
+    /// True if `key` in the map `parent` has the name of a Secret, and not its content.
+    fn names_a_secret(&self, parent: &str, key: &str, map: &Tree) -> bool {
+        let is_reference = !self.is_below(&["extra"]) || map.get(&["key"]).is_some();
+        match key {
+            "secret" => is_reference && parent != "config" && parent != "env",
+            "clientSecret" => parent == "tls",
+            // `nginx.ingress.kubernetes.io/auth-secret`
+            _ => key.contains('/') && key.ends_with("secret") && !key.ends_with("client-secret"),
+        }
+    }
+
+    fn is_below(&self, keys: &[&str]) -> bool {
+        self.path.iter().any(|step| matches!(step, Step::Key(key) if keys.contains(key)))
+    }
+
+    fn is_secret(&self, name: &str, text: &str) -> bool {
+        // `-Dssl.keystore.password=...`
+        let is_option = || text.split_once('=').is_some_and(|(name, value)| looks_secret(name, value));
+        let is_prose = || text.contains(' ') && self.is_below(&["args", "command", "extra", "queries"]);
+        is_mask(text)
+            || looks_secret(name, text)
+            || is_option()
+            || self.is_below(&["stringData"])
+            || is_prose() && first_secret(text).is_some()
+    }
+}
+
+fn scalar(tree: &Tree) -> Option<&str> {
+    if let Node::Scalar { text, .. } = &tree.node { Some(text) } else { None }
+}

@@ -1,0 +1,133 @@
+//! Removes secrets from what servers say. The patterns are in `patterns.txt`, which the programs in `java/` read too.
+
+use std::ops::Range;
+use std::sync::LazyLock;
+
+use regex::bytes::Regex;
+use serde_json::Value;
+
+use super::REDACTED;
+
+/// The patterns of one kind each.
+#[derive(Default)]
+struct Patterns {
+    before: Vec<Regex>,
+    group: Vec<Regex>,
+    keep: Vec<Regex>,
+}
+
+static PATTERNS: LazyLock<Option<Patterns>> = LazyLock::new(|| {
+    let (mut patterns, mut name) = (Patterns::default(), "");
+    for (kind, pattern) in include_str!("patterns.txt").lines().filter_map(|line| line.split_once(' ')) {
+        let list = match kind {
+            "before" => &mut patterns.before,
+            "group" => &mut patterns.group,
+            "keep" => &mut patterns.keep,
+            "name" => {
+                name = pattern;
+                continue;
+            }
+            _ => continue,
+        };
+        list.push(Regex::new(&format!("(?i-u){}", pattern.replace("<name>", name))).ok()?);
+    }
+    Some(patterns)
+});
+
+/// Returns the text with `(redacted)` in place of each secret. All else stays, also line breaks and quotes, so that a log can still
+/// be parsed. A second call changes nothing.
+pub fn scrub(text: &str) -> String {
+    let (text, mut scrubbed, mut done) = (text.as_bytes(), Vec::with_capacity(text.len()), 0);
+    for secret in secrets(text) {
+        if secret.end <= done {
+            continue;
+        }
+        scrubbed.extend(&text[done..secret.start.max(done)]);
+        // Secrets that overlap get one mask.
+        let mut is_masked = secret.start < done;
+        for byte in &text[secret.start.max(done)..secret.end] {
+            if b"\r\n".contains(byte) {
+                scrubbed.push(*byte);
+                is_masked = false;
+            } else if !std::mem::replace(&mut is_masked, true) {
+                scrubbed.extend(REDACTED.as_bytes());
+            }
+        }
+        done = secret.end;
+    }
+    scrubbed.extend(&text[done..]);
+    String::from_utf8_lossy(&scrubbed).into_owned()
+}
+
+/// Scrubs the messages in an event, or in the status of an object.
+pub(crate) fn scrub_messages(value: &mut Value) {
+    match value {
+        Value::Array(list) => list.iter_mut().for_each(scrub_messages),
+        Value::Object(map) => {
+            for (key, inner) in map.iter_mut().filter(|(key, _)| !["metadata", "spec"].contains(&key.as_str())) {
+                match inner {
+                    Value::String(text) if key == "message" => *text = scrub(text),
+                    _ => scrub_messages(inner),
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Returns the byte at which the first secret begins.
+pub(crate) fn first_secret(text: &str) -> Option<usize> {
+    secrets(text.as_bytes()).first().map(|secret| secret.start)
+}
+
+/// Returns the secrets in the order of their starts.
+fn secrets(text: &[u8]) -> Vec<Range<usize>> {
+    let Some(patterns) = PATTERNS.as_ref() else { return Vec::from_iter(std::iter::once(0..text.len())) };
+    let mut found: Vec<Range<usize>> = Vec::new();
+    for pattern in &patterns.group {
+        found.extend(pattern.captures_iter(text).filter_map(|all| Some(all.get(1)?.range())));
+    }
+    let marks: Vec<Vec<usize>> =
+        patterns.before.iter().map(|pattern| pattern.find_iter(text).map(|mark| mark.end()).collect()).collect();
+    if found.is_empty() && marks.iter().all(Vec::is_empty) {
+        return found;
+    }
+    let mut is_kept = vec![false; text.len() + 1];
+    patterns.keep.iter().flat_map(|pattern| pattern.find_iter(text)).for_each(|kept| is_kept[kept.range()].fill(true));
+    found.retain(|secret| !is_kept[secret.start]);
+    for starts in marks {
+        let mut done = 0;
+        for start in starts.into_iter().filter(|start| !is_kept[*start]) {
+            if start >= done {
+                let secret = value_at(text, start);
+                done = secret.end;
+                found.push(secret);
+            }
+        }
+    }
+    found.retain(|secret| !secret.is_empty());
+    found.sort_by_key(|secret| secret.start);
+    found
+}
+
+/// Returns the value that begins at `start`, without its quotes. These are escaped if the text is itself quoted.
+fn value_at(text: &[u8], start: usize) -> Range<usize> {
+    let escapes = text[start..].iter().take_while(|byte| **byte == b'\\').count();
+    let close = match text.get(start + escapes) {
+        Some(quote @ (b'"' | b'\'')) => Some(*quote),
+        Some(b'{') if escapes == 0 => Some(b'}'),
+        _ => None,
+    };
+    let first = if close.is_some() { start + escapes + 1 } else { start };
+    let mut backslashes = 0;
+    for (at, byte) in text.iter().enumerate().skip(first) {
+        match close {
+            _ if b"\r\n".contains(byte) => return first..at,
+            Some(close) if *byte == close && backslashes % (2 * escapes + 2) == escapes => return first..at - escapes,
+            None if b" \t".contains(byte) => return first..at,
+            None if *byte == b'"' || *byte == b'n' && backslashes == 1 => return first..at - backslashes,
+            _ => backslashes = if *byte == b'\\' { backslashes + 1 } else { 0 },
+        }
+    }
+    first..text.len()
+}
