@@ -100,6 +100,13 @@
 
   <build>
     <finalName>cpgen</finalName>
+    <resources>
+      <resource>
+        <directory>../src/passwords</directory>
+        <includes><include>patterns.txt</include></includes>
+        <targetPath>dev/cpgen/common</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "925c8a7935d8d72ea54562046e03e7e4"
+        cpgen.dev/config-checksum: d4f3d9437a1712f708920c757f4fe7e6
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

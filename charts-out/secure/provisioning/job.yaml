@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-76924fb10d
+  name: orders-provisioning-9633388910
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "02a39e9cbdf500313c89c582c76e5274"
+        cpgen.dev/config-checksum: "4892f4691d3d7a1f78dfed741a158a95"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: f11ad6929c694a6ff1403a522cd89dee
+        cpgen.dev/config-checksum: "743ae9564046f2c90ebf1161e667db1c"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-b1c7f89dfa
+  name: tweets-provisioning-ab3624cc9a
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "28d327494c1fc43f1d6ea7b501077cfb"
+        cpgen.dev/config-checksum: "9fa7f73d1a993d46023091e05149d5ac"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

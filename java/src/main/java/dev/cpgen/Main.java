@@ -2,6 +2,7 @@ package dev.cpgen;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.cpgen.common.Refusal;
+import dev.cpgen.common.Scrubber;
 import dev.cpgen.common.Trouble;
 import dev.cpgen.provision.Shutdown;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class Main {
             System.out.println("FAILED: " + Trouble.advice(new Refusal(refusal.getMessage())));
             code = REFUSED;
         } catch (KafkaException | IOException | ExecutionException error) {
-            System.out.println("FAILED: " + error);
+            System.out.println("FAILED: " + Scrubber.scrub(error.toString()));
         } catch (InterruptedException stop) {
             System.out.println("Stopped. The next run continues.");
             code = 143;

@@ -2,6 +2,7 @@ package dev.cpgen;
 
 import dev.cpgen.common.Client;
 import dev.cpgen.common.Refusal;
+import dev.cpgen.common.Scrubber;
 import dev.cpgen.mirror.Steps;
 import dev.cpgen.mirror.Work;
 import dev.cpgen.operations.Rollouts;
@@ -13,6 +14,7 @@ public final class Mirror {
     private Mirror() {}
 
     public static void main(String[] args) {
+        Scrubber.guardOutput();
         Main.run(() -> {
             if (args.length != 3) throw new Refusal("Usage: dev.cpgen.Mirror MIRROR-FILE CLIENT-FILE METRICS-PORT");
             Work work = Json.MAPPER.readValue(Path.of(args[0]).toFile(), Work.class);

@@ -6,6 +6,7 @@ import dev.cpgen.balance.Planner;
 import dev.cpgen.balance.SnapshotCheck;
 import dev.cpgen.common.Client;
 import dev.cpgen.common.Refusal;
+import dev.cpgen.common.Scrubber;
 import dev.cpgen.operations.Operation;
 import dev.cpgen.operations.Operations;
 import dev.cpgen.operations.Rollouts;
@@ -39,6 +40,7 @@ public final class Operate {
     }
 
     private static void run(Path file, Path client, Path throttle) throws IOException, InterruptedException {
+        Scrubber.guardOutput();
         Operation operation = Json.MAPPER.readValue(file.toFile(), Operation.class);
         Rollouts.await();
         Operations.run(operation, Client.read(client), new ThrottleFile(throttle));

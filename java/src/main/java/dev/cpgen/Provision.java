@@ -2,6 +2,7 @@ package dev.cpgen;
 
 import dev.cpgen.common.Client;
 import dev.cpgen.common.Refusal;
+import dev.cpgen.common.Scrubber;
 import dev.cpgen.common.Trouble;
 import dev.cpgen.provision.Job;
 import dev.cpgen.provision.Shutdown;
@@ -31,6 +32,7 @@ public final class Provision {
         Path client = paths.get("--client");
         Path ready = paths.get("--watch");
         if (state == null || client == null || (ready != null && mode == Mode.REPORT)) usage();
+        Scrubber.guardOutput();
         Shutdown.install();
         int code = 1;
         try {

@@ -27,11 +27,11 @@ public final class Trouble {
                 || error instanceof IOException;
     }
 
-    /** Returns one line that says what is wrong and what to do. */
+    /** Returns one line that says what is wrong and what to do, without secrets. */
     public static String advice(Throwable problem) {
         Throwable error = problem instanceof ExecutionException ? problem.getCause() : problem;
         String said = error.getMessage() == null ? error.getClass().getSimpleName() : error.getMessage();
-        said = said.strip().replaceAll("\\s*\\R\\s*", " ").replaceAll("\\.$", "");
+        said = Scrubber.scrub(said).strip().replaceAll("\\s*\\R\\s*", " ").replaceAll("\\.$", "");
         // Schema Registry puts its reason last, behind the text of the schema.
         if (said.length() > 2 * LONGEST)
             said = said.substring(0, LONGEST) + " ... " + said.substring(said.length() - LONGEST);

@@ -3,6 +3,7 @@ package dev.cpgen.monitor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.cpgen.common.Client;
+import dev.cpgen.common.Scrubber;
 import dev.cpgen.common.Trouble;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ public final class Monitor {
             System.err.println("Usage: dev.cpgen.Monitor --port PORT --settings FILE --client FILE");
             System.exit(2);
         }
+        Scrubber.guardOutput();
         JsonNode settings = new ObjectMapper().readTree(Files.readAllBytes(file));
         Properties client = new Properties();
         // Brokers may all get new addresses while they are away.

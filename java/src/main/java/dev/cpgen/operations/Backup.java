@@ -3,6 +3,7 @@ package dev.cpgen.operations;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cpgen.common.Refusal;
+import dev.cpgen.common.Scrubber;
 import dev.cpgen.provision.state.Json;
 import java.io.IOException;
 import java.time.Duration;
@@ -86,7 +87,7 @@ final class Backup {
         try {
             take();
         } catch (Refusal refusal) {
-            annotate(notes(), name + " " + refusal.getMessage());
+            annotate(notes(), name + " " + Scrubber.scrub(refusal.getMessage()));
             throw refusal;
         }
     }

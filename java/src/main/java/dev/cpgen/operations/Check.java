@@ -1,6 +1,7 @@
 package dev.cpgen.operations;
 
 import dev.cpgen.common.Refusal;
+import dev.cpgen.common.Scrubber;
 import dev.cpgen.common.Trouble;
 import dev.cpgen.provision.Shutdown;
 import dev.cpgen.provision.journal.Aborted;
@@ -67,6 +68,6 @@ public interface Check {
         Throwable cause = error.getCause() == null ? error : error.getCause();
         if (cause instanceof AuthenticationException || cause instanceof AuthorizationException)
             throw new Refusal(Trouble.advice(cause));
-        return error instanceof Aborted ? error.getMessage() : cause.toString();
+        return error instanceof Aborted ? error.getMessage() : Scrubber.scrub(cause.toString());
     }
 }

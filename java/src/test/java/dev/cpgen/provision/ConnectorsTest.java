@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /** Offset requests and restarts, with a Connect in this process that has the connector `a`. */
 final class ConnectorsTest {
+    private static final String TRACE = "a.B: outer\nCaused by: no driver for jdbc:x://db;password=hunter2";
+
     /** The last word of each request that has changed something. */
     private final List<String> changes = new CopyOnWriteArrayList<>();
 
@@ -46,8 +48,11 @@ final class ConnectorsTest {
             if (!exchange.getRequestMethod().equals("GET")) changes.add(verb);
             if (verb.equals("stop")) connectorState = "STOPPED";
             if (verb.equals("pause")) connectorState = "PAUSED";
-            Object status =
-                    Map.of("connector", Map.of("state", connectorState), "tasks", List.of(Map.of("state", taskState)));
+            Object status = Map.of(
+                    "connector",
+                    Map.of("state", connectorState),
+                    "tasks",
+                    List.of(Map.of("state", taskState, "trace", TRACE)));
             Object all = Map.of("a", Map.of("info", Map.of("config", Map.of("name", "a")), "status", status));
             // Each Job has its own client. Beyond 200 idle connections, this server would close them without a word.
             exchange.getResponseHeaders().set("Connection", "close");
@@ -89,6 +94,20 @@ final class ConnectorsTest {
         Pod job = job(requestId);
         for (int round = 0; round < 4; round++) job.round();
         assertTrue(job(requestId).finish());
+    }
+
+    @Test
+    void theReasonForARestartHasNoPassword() throws Exception {
+        connectorState = "RUNNING";
+        taskState = "FAILED";
+        State state = values(null).state;
+        state.connectors.get("a").state = "running";
+        state.connectors.get("a").restartOnFailure = true;
+        List<String> lines = new ArrayList<>();
+        Restarts restarts = new Restarts(lines::add);
+        restarts.follow(List.of(state));
+        restarts.check(Duration.ZERO);
+        assertTrue(lines.get(0).endsWith("failed: no driver for jdbc:x://db;password=(redacted)"), lines.get(0));
     }
 
     @Test

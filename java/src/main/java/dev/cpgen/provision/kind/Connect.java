@@ -1,6 +1,7 @@
 package dev.cpgen.provision.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.cpgen.common.Scrubber;
 import dev.cpgen.provision.kind.Server.Answer;
 import dev.cpgen.provision.state.Endpoint;
 import java.io.IOException;
@@ -73,6 +74,6 @@ final class Connect {
         for (String line : lines) {
             if (line.startsWith("Caused by: ")) cause = line.substring(11);
         }
-        return name + " failed: " + cause;
+        return name + " failed: " + Scrubber.scrub(cause);
     }
 }

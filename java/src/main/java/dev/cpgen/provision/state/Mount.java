@@ -3,6 +3,7 @@ package dev.cpgen.provision.state;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cpgen.common.Refusal;
+import dev.cpgen.common.Scrubber;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -99,6 +100,7 @@ public final class Mount {
             throw new Refusal(missing(Path.of(file)));
         }
         if (text.isEmpty()) throw new Refusal(file + " is empty. Write a value into the Secret that is mounted there.");
+        Scrubber.remember(text);
         return text;
     }
 }

@@ -107,6 +107,15 @@ final class ServersTest {
     }
 
     @Test
+    void aRefusalLosesItsPassword() throws Exception {
+        subject(Map.of(), Map.of());
+        answers.put("POST /subjects/a", request -> error("Cannot reach mongodb://app:hunter2@db"));
+        assertFalse(run(Mode.APPLY));
+        String log = String.join("\n", lines);
+        assertTrue(log.contains("Cannot reach mongodb://app:(redacted)@db") && !log.contains("hunter2"), log);
+    }
+
+    @Test
     void aReportComparesASchemaWithAllVersions() throws Exception {
         subject(Map.of("version", 2, "schema", "other"), Map.of("error_code", 40403));
         answers.put("POST /compatibility/subjects/a/versions/latest", request -> Map.of("is_compatible", true));

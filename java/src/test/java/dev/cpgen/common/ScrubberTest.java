@@ -1,0 +1,69 @@
+package dev.cpgen.common;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.cpgen.provision.state.Mount;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ScrubberTest {
+    @Test
+    void theExamplesLoseExactlyTheirSecrets() throws IOException {
+        List<String> examples = Files.readAllLines(Path.of("../tests/passwords/examples.txt"));
+        assertTrue(examples.size() > 50);
+        for (String line : examples) {
+            String example = line.replace('¶', '\n');
+            if (example.startsWith("#")) continue;
+            String scrubbed = example.replaceAll("«[^»]*»", "(redacted)");
+            assertEquals(scrubbed, Scrubber.scrub(example.replaceAll("[«»]", "")));
+            assertEquals(scrubbed, Scrubber.scrub(scrubbed));
+        }
+    }
+
+    @Test
+    void whatWasReadFromASecretNeedsNoName(@TempDir Path folder) throws IOException {
+        for (String value : List.of("platform:first-word\n", "M required username=\"a\" password=\"second-word\";"))
+            Mount.secret(Files.writeString(folder.resolve("key"), value).toString());
+        assertEquals(
+                "(redacted), (redacted) and (redacted) are wrong for platform.",
+                Trouble.advice(new Refusal(
+                        "first-word, cGxhdGZvcm06Zmlyc3Qtd29yZA== and second-word are wrong for platform")));
+    }
+
+    @Test
+    void shorteningCutsNoSecretFromItsName() {
+        String said = Trouble.advice(new Refusal("a ".repeat(500) + "password=" + "hunter2".repeat(70)));
+        assertTrue(said.endsWith("password=(redacted)."), said);
+    }
+
+    @Test
+    void outputIsScrubbedAlsoIfALineComesInParts() {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        PrintStream output = Scrubber.guarded(new PrintStream(log, false, UTF_8));
+        output.print("password=");
+        output.println("hunter2");
+        new IOException("outer", new IOException("mongodb://app:hunter2@db")).printStackTrace(output);
+        String text = log.toString(UTF_8);
+        assertTrue(text.startsWith("password=(redacted)\n") && text.contains("app:(redacted)@db"), text);
+        assertFalse(text.contains("hunter2"), text);
+    }
+
+    @Test
+    void aLongLineTakesLinearTime() {
+        for (String part : List.of("password=", "://a:", "token=\"\\", "eyJ-", " ", "\\", "Invalid value ", "<a")) {
+            String line = part.repeat(200_000 / part.length());
+            assertTimeout(Duration.ofSeconds(20), () -> Scrubber.scrub(line), part);
+        }
+    }
+}
