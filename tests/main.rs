@@ -31,6 +31,7 @@ mod mirrors;
 mod monitoring;
 mod newer_versions;
 mod pages;
+mod passwords;
 mod patches;
 mod pipelines;
 mod plan;

@@ -97,7 +97,7 @@ fn prepare(
     let mut findings = Findings::default();
     let tree = input::tree(&one, &mut findings)?;
     let (platform, checked) = judged(&tree, &one, templates, exceptions, &mut findings)?;
-    let checked = with_kustomization(with_runner(checked, &platform, &one, templates)?, &platform, args)?;
+    let checked = with_kustomization(with_runner(checked, &platform, &one, templates, exceptions)?, &platform, args)?;
     Ok(Prepared { identity: (platform.name, platform.namespace), checked, findings })
 }
 

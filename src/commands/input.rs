@@ -174,12 +174,29 @@ pub fn platform(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<Platform, Failure> {
-    pipeline::platform(tree, None, |values, findings| load_files(values, tree, input, findings), exceptions, findings)
+    pipeline::platform(
+        tree,
+        None,
+        |values, findings| load_files(values, tree, input, findings).map(drop),
+        exceptions,
+        findings,
+    )
 }
 
-/// Loads the files that the values name: queries and schemas.
-pub fn load_files(values: &mut Values, tree: &Tree, input: &Input, findings: &mut Findings) -> Result<(), Failure> {
-    values.load_files(|path, name| load(tree, path, name, input, findings))
+/// Loads the files that the values name, queries and schemas, and returns them by [`file_key`].
+pub fn load_files(
+    values: &mut Values,
+    tree: &Tree,
+    input: &Input,
+    findings: &mut Findings,
+) -> Result<BTreeMap<String, Arc<Source>>, Failure> {
+    let mut files = BTreeMap::new();
+    values.load_files(|path, name| {
+        let source = load(tree, path, name, input, findings)?;
+        files.extend(source.clone().map(|source| (file_key(path), source)));
+        Ok::<_, Failure>(source)
+    })?;
+    Ok(files)
 }
 
 /// Returns one side of a plan: the values of a command line, with the files that they name.
@@ -190,12 +207,7 @@ pub fn side(input: &Input, findings: &mut Findings) -> Result<Side, Failure> {
 /// Like [`side`], for values that have been read.
 pub(super) fn side_of(tree: Tree, input: &Input, findings: &mut Findings) -> Result<Side, Failure> {
     let values = read::<Values>(&tree, &FORMATS, findings).filter(|_| !findings.has_errors());
-    let mut files = BTreeMap::new();
-    values.ok_or_else(|| take(findings))?.load_files(|path, name| {
-        let source = load(&tree, path, name, input, findings)?;
-        files.extend(source.clone().map(|source| (file_key(path), source)));
-        Ok::<_, Failure>(source)
-    })?;
+    let files = load_files(&mut values.ok_or_else(|| take(findings))?, &tree, input, findings)?;
     if findings.has_errors() { Err(take(findings).into()) } else { Ok(Side { tree, files: Arc::new(files) }) }
 }
 

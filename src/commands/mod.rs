@@ -28,6 +28,7 @@ mod secrets;
 mod show;
 mod status;
 mod stdout;
+mod stored;
 mod tips;
 mod validate;
 mod values;

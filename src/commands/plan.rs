@@ -8,7 +8,7 @@ use kube_verdict::yaml;
 use serde_json::Value;
 
 use super::render::{summary, templates, waiting};
-use super::{Failure, Output, exceptions, files, input};
+use super::{Failure, Output, exceptions, files, input, stored};
 use crate::change::risks::check_accepted;
 use crate::cli::{Input, Plan, PlanChange, PlanInput};
 use crate::manifest::json::unpacked;
@@ -82,7 +82,7 @@ fn of_values(
     let side = input::side(&input::require(&args.input, output)?, &mut Findings::default())?;
     let (templates, exceptions) = (templates(&args.templates, &args.input)?, exceptions::read(&args.exceptions)?);
     let request = Request { templates: &templates, exceptions: &exceptions, accepted: &[], cleans_up: false };
-    write(make(&side, &request)?, &args.output_dir, output)
+    write(make(&stored::applicable(&side, &templates, &exceptions)?, &request)?, &args.output_dir, output)
 }
 
 fn change(args: &PlanChange, output: &mut Output) -> Result<(), Failure> {
@@ -100,7 +100,9 @@ fn change(args: &PlanChange, output: &mut Output) -> Result<(), Failure> {
     };
     let (templates, exceptions) = (templates(&args.plan.templates, shared)?, exceptions::read(&args.plan.exceptions)?);
     let request = Request { templates: &templates, exceptions: &exceptions, accepted: &args.accept, cleans_up: false };
-    write(plan::change(&side(&args.old)?, &side(&args.new)?, &request)?, &args.plan.output_dir, output)
+    let old = stored::lean(&side(&args.old)?, &templates, &exceptions);
+    let new = stored::applicable(&side(&args.new)?, &templates, &exceptions)?;
+    write(plan::change(&old, &new, &request)?, &args.plan.output_dir, output)
 }
 
 fn write(written: Written, root: &Path, output: &mut Output) -> Result<(), Failure> {

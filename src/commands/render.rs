@@ -1,11 +1,13 @@
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
-use kube_verdict::source::{Findings, visible};
+use kube_verdict::source::{Findings, Place, visible};
 use kube_verdict::verdict::Exceptions;
 use rayon::ThreadPoolBuilder;
 
 use super::input::{self, wrong_flag};
-use super::{Failure, Output, exceptions, fleet};
+use super::{Failure, Output, exceptions, fleet, stored};
 use crate::apply::runner;
 use crate::chart::{self, Chart};
 use crate::check::{Checked, check};
@@ -13,8 +15,10 @@ use crate::cli::{Format, Input, Render};
 use crate::emit;
 use crate::manifest::Manifests;
 use crate::model::{Platform, RUNNER, SyncTool, Values};
+use crate::passwords;
 use crate::pipeline;
 use crate::pipeline::sharing::{is_shared_scripts, restore_copies};
+use crate::plan::{self, Request, Side};
 use crate::render::Templates;
 use crate::values::{Tree, nearest};
 
@@ -36,8 +40,9 @@ pub fn run(args: &Render, output: &mut Output) -> Result<(), Failure> {
     let mut findings = Findings::default();
     let input = input::or_defaults(&args.input, output);
     let tree = input::tree(&input, &mut findings)?;
-    let (platform, checked) = judged(&tree, &input, &templates, &exceptions::read(&args.exceptions)?, &mut findings)?;
-    let checked = with_runner(checked, &platform, &input, &templates)?;
+    let exceptions = exceptions::read(&args.exceptions)?;
+    let (platform, checked) = judged(&tree, &input, &templates, &exceptions, &mut findings)?;
+    let checked = with_runner(checked, &platform, &input, &templates, &exceptions)?;
     let checked = with_kustomization(only(checked, &args.show_only, &templates)?, &platform, args)?;
     output.warn(findings);
     if let Some(folder) = &args.chart {
@@ -84,7 +89,7 @@ pub fn templates(folder: &Option<PathBuf>, input: &Input) -> Result<Templates, F
     }
 }
 
-/// Runs the pipeline with the files that the values name.
+/// Runs the pipeline with the files that the values name, and warns of the secrets that would be stored.
 pub fn judged(
     tree: &Tree,
     input: &Input,
@@ -92,8 +97,22 @@ pub fn judged(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<(Platform, Checked), Failure> {
-    let load = |values: &mut Values, findings: &mut Findings| input::load_files(values, tree, input, findings);
-    pipeline::build(tree, load, templates, exceptions, findings)
+    let mut files = BTreeMap::new();
+    let load = |values: &mut Values, findings: &mut Findings| {
+        input::load_files(values, tree, input, findings).map(|loaded| files = loaded)
+    };
+    let (platform, mut checked) = pipeline::build(tree, load, templates, exceptions, findings)?;
+    let secrets = passwords::places(tree).len();
+    let mut side = Side { tree: Tree::empty_map(Place::of_default()), files: Arc::new(files) };
+    if secrets > 0 {
+        side = stored::lean(&Side { tree: tree.clone(), ..side }, templates, exceptions);
+        // The manifests carry the same values, whether they are rendered from the files or from what is stored.
+        if passwords::places(&side.tree).len() < secrets {
+            checked = plan::render(&side, &Request { templates, exceptions, accepted: &[], cleans_up: false })?;
+        }
+    }
+    findings.extend(stored::warnings(&side, &platform, templates, exceptions));
+    Ok((platform, checked))
 }
 
 /// Adds the objects of `gitops.runner`.
@@ -102,12 +121,13 @@ pub fn with_runner(
     platform: &Platform,
     input: &Input,
     templates: &Templates,
+    exceptions: &Exceptions,
 ) -> Result<Checked, Failure> {
     if platform.runner.is_none() {
         return Ok(checked);
     }
     // Its warnings have been reported.
-    let side = input::side(input, &mut Findings::default())?;
+    let side = stored::applicable(&input::side(input, &mut Findings::default())?, templates, exceptions)?;
     let mut manifests = Manifests::default();
     runner::objects(platform, &side, templates)?.into_iter().for_each(|object| manifests.push(object));
     let (own, findings) = check(manifests, platform.kubernetes_minor);

@@ -47,7 +47,7 @@ pub fn accept(findings: &mut Findings, exceptions: &Exceptions) {
 }
 
 /// Removes the findings that people accept, in a comment of the values or in a file of exceptions.
-fn accepted(findings: Findings, exceptions: &Exceptions, may_accept: impl Fn(&Finding) -> bool) -> Findings {
+pub(crate) fn accepted(findings: Findings, exceptions: &Exceptions, may_accept: impl Fn(&Finding) -> bool) -> Findings {
     let mut left = Findings::default();
     let mut comments: HashMap<*const Source, Comments> = HashMap::new();
     for finding in findings {

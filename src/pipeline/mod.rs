@@ -21,6 +21,7 @@ use crate::model::task::Planned;
 use crate::model::{FORMATS, PlacedPatch, Platform, Values, resolve_planned};
 use crate::render::{self, Templates};
 use crate::values::{Node, Tree, layer, parse, read};
+pub(crate) use kafka::accepted;
 use staged::StagedSettings;
 
 /// Does the part of a build that depends on no values: it parses the built-in templates and the shared scripts.

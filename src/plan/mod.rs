@@ -17,6 +17,7 @@ mod side;
 mod step;
 mod sync;
 mod takeover;
+mod unused;
 
 use indexmap::IndexMap;
 use kube_verdict::schema::Minor;

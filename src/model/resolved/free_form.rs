@@ -58,7 +58,7 @@ pub fn check(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
     for (property, _) in workload.config.iter().filter(|(property, value)| looks_secret(property, value)) {
         let path = [&plan.section[..], &["config", property]].concat();
         let sentence = format!("`{}` holds a secret, and `config` becomes a ConfigMap", excerpt(property));
-        let fix = "put it into a Secret and name that in `configFromSecrets`: `PROPERTY: { secret: NAME, key: KEY }`";
+        let fix = move_to_secret(context);
         let finding = Finding::warning("secret-in-config", path.join("."), sentence, fix);
         context.report_secret(findings, &path, finding);
     }
@@ -66,6 +66,14 @@ pub fn check(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
         let path = [&plan.section[..], &["configFromSecrets", property]].concat();
         check_reference(context, &path, ("secret", &at.secret), &[("key", &at.key)], findings);
     }
+}
+
+/// Returns the fix for a secret in `config`.
+pub(crate) fn move_to_secret(context: &Context) -> String {
+    format!(
+        "put it into a Secret and name that in `configFromSecrets`: `PROPERTY: {{ secret: NAME, key: KEY }}`; otherwise {} hold it too",
+        crate::passwords::stores(&context.values.name.0)
+    )
 }
 
 /// Reports a reference to a Secret or ConfigMap that the API server would refuse. `of` is the field below `path` with

@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 use super::{OffsetRequest, Scope};
 use crate::model::part::secret::SecretKey;
 use crate::model::resolved::{
-    Context, HttpServer, MAIN, check_reference, connector_secret, holds_secret, looks_secret,
+    Context, HttpServer, MAIN, check_reference, connector_secret, holds_secret, looks_secret, move_to_secret,
 };
 
 /// A connector.
@@ -117,8 +117,7 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
         for (property, value) in connector.config.iter().filter(|(property, value)| looks_secret(property, value)) {
             let path = [&path[..], &["config", property]].concat();
             let sentence = format!("everybody who can use the REST interface of Connect sees `{}`", excerpt(property));
-            let fix =
-                "put it into a Secret and name that in `configFromSecrets`: `PROPERTY: { secret: NAME, key: KEY }`";
+            let fix = move_to_secret(context);
             let finding = Finding::error("secret-in-connector", path.join("."), sentence, fix);
             let severity = if holds_secret(property, value) { Severity::Error } else { Severity::Warning };
             context.report_secret(findings, &path, Finding { severity, ..finding });
