@@ -10,7 +10,7 @@ use kube_verdict::yaml;
 
 use super::render::{judged, templates};
 use super::running::{connect, exit_code};
-use super::{Failure, Output, exceptions, files, input};
+use super::{Failure, Output, exceptions, files, input, stored};
 use crate::apply::{self, Host, LoadedPlan, Options, Wish};
 use crate::change::risks::check_accepted;
 use crate::cli::{Apply, Cli, Command};
@@ -65,6 +65,7 @@ impl Prepared {
                 let mut findings = Findings::default();
                 let side = input::side(&input, &mut findings)?;
                 let (_, checked) = judged(&side.tree, &input, &templates, &exceptions, &mut findings)?;
+                let side = stored::applicable(&side, &templates, &exceptions)?;
                 output.warn(findings);
                 (Wish::Values(side, checked.objects().to_vec()), templates, flags_of_values(args, &input))
             }
