@@ -2,11 +2,15 @@
 //! `applying::` of the proofs have a real API server.
 
 mod carried;
+mod downgrades;
 mod histories;
 mod interference;
 mod lab;
 mod operating;
 mod owners;
+mod passwords;
+mod pruning;
+mod restarts;
 mod runner;
 mod second_day;
 
@@ -54,4 +58,25 @@ fn what_is_wrong_offline_never_reaches_the_cluster() {
         assert!(run.code == 2 && run.stderr.contains(words), "{args:?}: {}", run.stderr);
     }
     assert!(!folder.has("calls"));
+}
+
+/// A kuberc can make kubectl ask before a deletion, and apply on the server.
+#[test]
+fn calls_that_write_state_their_flags_and_the_uid() {
+    let folder = Folder::with(&[("values.yaml", SMALL)]);
+    let kubectl = r#"
+        case $* in
+          version*) echo '{"clientVersion": {"minor": "34"}, "serverVersion": {"minor": "34"}}' ;;
+          api-resources*) echo configmaps ;;
+          "get lease"*) [ ! -e lease ] || { read -r lease <lease; echo "$lease"; } ;;
+          create*) read -r list; lease=${list#*[}; lease=${lease%]*}; echo "${lease%%\"name\"*}\"uid\":\"u1\",\"namespace\":\"n\",\"name\"${lease#*\"name\"}" >lease ;;
+          delete*) read -r options; echo "$options" >>calls ;;
+          "get Namespace"*) echo n ;;
+          apply*) exit 1 ;;
+        esac"#;
+    let run = run(&folder, Some(kubectl), &["apply", "--yes", "-n", "n", "--accept", "missing-requirement"]);
+    let calls = folder.read("calls");
+    assert!(run.code == 3 && calls.contains("--prune=false --server-side=false"), "{}\n{calls}", run.stderr);
+    let raw = "delete --interactive=false --raw /apis/coordination.k8s.io/v1/namespaces/n/leases/";
+    assert!(calls.contains(raw) && calls.contains(r#""preconditions":{"uid":"u1"}"#), "{calls}");
 }

@@ -11,14 +11,14 @@ use kube_verdict::yaml;
 
 use super::render::{judged, templates};
 use super::running::{connect, exit_code};
-use super::{Failure, Output, exceptions, files, input};
+use super::{Failure, Output, exceptions, files, input, stored};
 use crate::apply::{self, Context, Goal, Host, LoadedPlan, Options, runner};
 use crate::change::risks::check_accepted;
 use crate::cli::{Apply, Cli, Command};
 use crate::cluster::{Aim, Kubectl, Target};
 use crate::emit::directory::listing;
 use crate::manifest::{Object, is_runner, rank};
-use crate::model::resolved::looks_secret;
+use crate::passwords::{self, Secret};
 use crate::plan::{Request, folder};
 use crate::render::Templates;
 
@@ -75,12 +75,10 @@ impl Prepared {
                 let mut findings = Findings::default();
                 let side = input::side(&input, &mut findings)?;
                 let (_, checked) = judged(&side.tree, &input, &templates, &exceptions, &mut findings)?;
+                let words = flags_of_values(args, &input, &passwords::places(&side.tree));
+                let side = stored::applicable(&side, &templates, &exceptions)?;
                 output.warn(findings);
-                (
-                    Work::Goal(Goal::Values(side, checked.objects().to_vec()).into()),
-                    templates,
-                    flags_of_values(args, &input),
-                )
+                (Work::Goal(Goal::Values(side, checked.objects().to_vec()).into()), templates, words)
             }
         };
         let target =
@@ -120,7 +118,12 @@ impl Prepared {
 }
 
 /// Returns the flags that name the values. All who read the record see them, so a `--set` that may be secret is left out.
-fn flags_of_values(args: &Apply, input: &crate::cli::Input) -> String {
+fn flags_of_values(args: &Apply, input: &crate::cli::Input, secrets: &[Secret]) -> String {
+    // The user's templates may fill a Secret with any value of `extra`.
+    let may_be_secret = |setting: &str| {
+        let is_in_it = |secret: &Secret| setting.contains(secret.text) || secret.place.source.text.contains(setting);
+        setting.contains("extra.") || secrets.iter().any(is_in_it)
+    };
     let paths =
         [("-f", &input.files[..]), ("--exceptions", &args.exceptions), ("--templates", args.templates.as_slice())];
     let paths = paths
@@ -140,19 +143,6 @@ fn flags_of_values(args: &Apply, input: &crate::cli::Input) -> String {
         })
     });
     paths.chain(texts).chain(sets).collect::<Vec<_>>().join(" ")
-}
-
-/// Only short, plain settings count as harmless. What `extra` and `patches` get can end in a Secret.
-fn may_be_secret(settings: &str) -> bool {
-    let is_harmless = |setting: &str| {
-        let is_free_form = ["extra", "patches"].iter().any(|section| setting.starts_with(section));
-        setting.split_once('=').is_some_and(|(path, value)| {
-            !is_free_form
-                && !looks_secret(path.trim_end_matches(".value"), value)
-                && !value.contains(['{', '[', '=', '`'])
-        })
-    };
-    settings.len() > 500 || !settings.split(',').all(is_harmless)
 }
 
 /// Returns what a folder asks for, and the folder of the whole plan.

@@ -14,13 +14,13 @@ use serde_json::{Value, json};
 
 use super::lab::{Lab, annotate, of_flux, recommended, wanted};
 use crate::support::binary::project;
-use crate::support::memory::{End, Kafka, Manager, World};
+use crate::support::memory::{End, Manager, World};
 
 /// SplitMix64.
-struct Dice(u64);
+pub struct Dice(pub u64);
 
 impl Dice {
-    fn below(&mut self, limit: usize) -> usize {
+    pub fn below(&mut self, limit: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
@@ -120,7 +120,9 @@ fn an_upgrade_and_its_rollback() {
     let old = json!({ "platform": { "version": "7.9.2", "metadata": "kraft" } });
     let lab = Lab::new(&[("old", old), ("new", json!({ "kraft": { "metadataVersion": "newest" } }))]);
     lab.cpgen("plan change old.yaml new.yaml");
-    let mut world = lab.running("old", Manager::ClientSide);
+    let mut world = World::answering();
+    world.apply_all(&lab.manifests("old"), Manager::ClientSide);
+    world.settle();
     let mut end = killed_everywhere(&lab, &world, "plan", &["metadata"], "new");
     lab.ends(&mut end, "plan --rollback", 1, &["metadata is not rolled back"]);
     lab.ends(&mut world, "plan", 1, &["--accept metadata"]);
@@ -241,8 +243,7 @@ fn seeded(seeds: std::ops::Range<u64>) {
     for seed in seeds {
         let mut dice = Dice(seed);
         let mut current = Some(names[dice.below(3)]);
-        let mut world = World::default();
-        world.kafka = Some(Kafka::default());
+        let mut world = World::answering();
         match dice.below(3) {
             0 => world.apply_all(&lab.manifests(current.unwrap()), Manager::ClientSide),
             1 => {
@@ -304,11 +305,7 @@ fn seeded(seeds: std::ops::Range<u64>) {
         let name = names[dice.below(3)];
         let mut advised = world.clone();
         let line = format!("-f {name}.yaml --accept other-owner");
-        let mut outcome = lab.run(&mut world, &line, End::Never);
-        if outcome.said.contains("finish that rollback first") {
-            lab.ends(&mut world, &format!("{line} --rollback"), 0, &["complete"]);
-            outcome = lab.run(&mut world, &line, End::Never);
-        }
+        let outcome = lab.run(&mut world, &line, End::Never);
         story.push_str(&format!("\n$ cpgen apply -f {name}.yaml\n{}", outcome.said));
         assert_eq!(outcome.code, Some(0), "{story}");
         lab.assert_complete(&world, name, &story);

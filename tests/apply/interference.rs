@@ -15,7 +15,7 @@ use cpgen::cluster::ObjectRef;
 use serde_json::{Value, json};
 
 use super::lab::{Lab, platform_objects, recommended, wanted};
-use crate::support::memory::{End, Event, Kafka, Moment, Outcome, World};
+use crate::support::memory::{End, Event, Moment, Outcome, World};
 use crate::support::platform::merged;
 
 /// Each event meets every question, and one in so many other moments.
@@ -43,9 +43,7 @@ impl Trial {
         let other =
             merged(&old, &json!({ "schemaRegistry": { "enabled": true }, "kafka": { "env": { "OTHER": "1" } } }));
         let lab = Lab::new(&[("old", old), ("new", new), ("other", other)]);
-        let mut start = World::default();
-        start.kafka = Some(Kafka::default());
-        lab.ends(&mut start, "-f old.yaml", 0, &["complete"]);
+        let start = lab.answering("old");
         Trial { lab, start, line, goal }
     }
 

@@ -66,6 +66,13 @@ impl Lab {
         world
     }
 
+    /// Like [`Lab::installed`], with nodes that answer what cpgen asks them.
+    pub fn answering(&self, name: &str) -> World {
+        let mut world = World::answering();
+        self.ends(&mut world, &format!("-f {name}.yaml"), 0, &["complete"]);
+        world
+    }
+
     /// Reads `cpgen apply` with the words of `line`, or the other command that it begins with. Its files are in the folder.
     pub fn command(&self, line: &str) -> Command {
         let parse = || -> Command {

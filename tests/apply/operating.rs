@@ -136,7 +136,7 @@ fn a_rollback_does_not_cross_a_point_of_no_return() {
     let old = json!({ "platform": { "version": "7.9.2", "metadata": "kraft" } });
     let raised = json!({ "kraft": { "metadataVersion": "newest" } });
     let lab = Lab::new(&[("old", old), ("new", json!({})), ("raised", raised)]);
-    let mut world = lab.installed("old");
+    let mut world = lab.answering("old");
     lab.ends(&mut world, "-f raised.yaml", 1, &["--accept metadata"]);
     let mut before = world.clone();
     lab.ends(&mut before, "rollback", 0, &["complete"]);

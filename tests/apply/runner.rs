@@ -3,6 +3,7 @@
 use cpgen::cluster::{Cascade, ObjectRef};
 use serde_json::{Value, json};
 
+use super::histories::Dice;
 use super::lab::{Lab, of_flux};
 use crate::support::binary::project;
 use crate::support::memory::{End, Manager, Outcome, World, label, text};
@@ -31,6 +32,12 @@ fn on(version: &str, more: Value) -> Value {
 impl Site {
     /// Syncs the commit `old`.
     fn new(tool: &'static str) -> Site {
+        let mut site = Site::empty(tool);
+        site.syncs("old", &["no stages"]);
+        site
+    }
+
+    fn empty(tool: &'static str) -> Site {
         let staged = on("8.3.0", json!({ "kafka": { "replicas": 3 }, "kraft": { "metadataVersion": "newest" } }));
         let commits = [
             ("old", on("7.9.2", json!({}))),
@@ -43,9 +50,7 @@ impl Site {
         ];
         let runner = json!({ "gitops": { "runner": { "tool": tool, "image": IMAGE } } });
         let lab = Lab::new(&commits.map(|(name, values)| (name, merged(&values, &runner))));
-        let mut site = Site { tool, lab, world: World::default() };
-        site.syncs("old", &["no stages"]);
-        site
+        Site { tool, lab, world: World::answering() }
     }
 
     fn apply(&mut self, manifests: &[Value]) {
@@ -264,6 +269,139 @@ fn an_unrelated_commit_continues_the_plan_and_the_older_runner_changes_nothing()
         let said = site.syncs("upgrade-and-topic", &["continuing with"]).said;
         assert!(!said.contains("01-new-controllers: "), "{said}");
     }
+}
+
+#[test]
+fn the_runner_stops_at_the_risks_of_a_plain_change() {
+    for tool in TOOLS {
+        let mut site = Site::new(tool);
+        site.syncs("plain", &["no stages"]);
+        let shorter = json!({ "config": { "log.retention.ms": 86_400_000 } });
+        site.amend("risky", "plain", &json!({ "kafka": shorter, "topics": { "orders": { "state": "absent" } } }));
+        let line = site.stops("risky", &["risk[topic-removed]", "risk[shorter-retention]"]);
+        assert_eq!(site.world.get(SIGNAL).is_some(), tool == "argocd");
+        site.amend("accepted", "risky", &acceptance(&line));
+        site.lab.cpgen("diff plain.yaml accepted.yaml --fail-on unstaged");
+        site.syncs("accepted", &["no stages"]);
+        assert_eq!(site.world.get(SIGNAL), None);
+    }
+}
+
+#[test]
+fn a_key_that_accepts_nothing_does_not_turn_the_runner_off() {
+    let mut site = Site::new("flux");
+    site.amend("false-key", "fewer", &json!({ "accept": { "unstaged-00000000": "x", "fewer-brokers-00000000": "x" } }));
+    site.syncs("false-key", &["-drain: "]);
+}
+
+#[test]
+fn a_sync_that_has_failed_half_way_misleads_neither_its_correction_nor_its_revert() {
+    let larger = json!({ "kafka": { "storage": { "disk0": { "size": "900Gi" } } } });
+    for (change, stage) in
+        [(larger, "recreating statefulset.apps/orders-kafka"), (json!({ "kafka": { "replicas": 3 } }), "-drain: ")]
+    {
+        let mut site = Site::new("argocd");
+        site.amend("next", "old", &change);
+        let all = site.lab.manifests("next");
+        site.apply(&Vec::from_iter(all.iter().filter(|object| object["kind"] != "StatefulSet").cloned()));
+        let half = site.world.clone();
+        site.syncs("next", &["applied only in part", stage]);
+        site.world = half.clone();
+        site.syncs("old", &["no stages"]);
+        site.world = half;
+        site.lab.ends(&mut site.world, "-f next.yaml --accept other-owner", 0, &[stage, "complete"]);
+    }
+}
+
+#[test]
+fn a_smaller_disk_of_an_overlay_is_no_failed_sync_but_brokers_added_by_hand_stop_it() {
+    let mut site = Site::new("argocd");
+    let mut overlaid = site.lab.manifests("old").to_vec();
+    for set in overlaid.iter_mut().filter(|object| object["kind"] == "StatefulSet") {
+        set["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] = "1Gi".into();
+    }
+    site.world = World::answering();
+    site.apply(&overlaid);
+    site.world.settle();
+    let outcome = site.run("plain", End::Never);
+    assert_eq!((outcome.code, outcome.writes), (Some(0), 0), "{}", outcome.said);
+
+    let mut site = Site::new("argocd");
+    site.world.edit("statefulset.apps/orders-kafka", |set| set["spec"]["replicas"] = 6.into());
+    site.world.settle();
+    site.stops("plain", &["risk[fewer-brokers]"]);
+}
+
+#[test]
+fn the_runner_lets_no_sync_restart_a_pod_whose_pvc_is_being_deleted() {
+    let mut site = Site::new("flux");
+    site.world.delete_pvc("disk0-orders-kafka-1");
+    site.syncs("old", &["no stages"]);
+    site.stops("plain", &["risk[terminating-pvc]: PVC disk0-orders-kafka-1"]);
+}
+
+/// Edits that can be combined freely. Each is one choice for a section.
+fn edits() -> [Vec<Value>; 5] {
+    let config = |config: Value| json!({ "kafka": { "config": config } });
+    let topic = |topic: Value| json!({ "topics": { "orders": topic } });
+    [
+        vec![json!({}), json!({ "kafka": { "replicas": 3 } }), json!({ "kafka": { "env": { "A": "b" } } })],
+        vec![json!({}), config(json!({ "log.retention.hours": 24 })), config(json!({ "message.max.bytes": 10_000 }))],
+        vec![
+            json!({}),
+            topic(json!({ "partitions": 6 })),
+            topic(json!({ "partitions": 3, "config": { "retention.ms": 60_000 } })),
+            topic(json!({ "state": "absent" })),
+        ],
+        vec![json!({}), json!({}), json!({ "kafka": { "storage": { "disk0": { "size": "900Gi" } } } })],
+        vec![json!({}), json!({}), json!({}), json!({ "platform": { "version": "8.3.0" } })],
+    ]
+}
+
+/// Returns the keys that a report of `cpgen diff` asks for.
+fn keys_in(report: &str) -> Vec<String> {
+    let lines = report.lines().skip_while(|line| *line != "accept:").skip(1).take_while(|line| !line.is_empty());
+    lines.map(|line| line.trim().split(':').next().unwrap().to_owned()).collect()
+}
+
+/// `CPGEN_HISTORIES=500 cargo test agree` tries more pairs.
+#[test]
+fn diff_and_the_runner_agree_on_random_values_and_acceptances() {
+    let (mut passes, mut stops) = (0, 0);
+    for seed in 0..std::env::var("CPGEN_HISTORIES").map_or(16, |count| count.parse().unwrap()) {
+        let (mut dice, mut site) = (Dice(seed), Site::empty(TOOLS[seed as usize % 2]));
+        for name in ["before", "after"] {
+            let values =
+                edits().iter().fold(json!({}), |all, choices| merged(&all, &choices[dice.below(choices.len())]));
+            site.amend(name, "old", &values);
+        }
+        // `cpgen diff` cannot ask Kafka, so the runner cannot either.
+        site.world = World::default();
+        site.syncs("before", &[]);
+        let diff = |new: &str| site.lab.folder.run(&["diff", "before.yaml", new, "--fail-on", "unstaged"]);
+        // Each key is there, or is missing, or has a wrong checksum. Who accepts `unstaged` does without the runner.
+        let mut keys = keys_in(&diff("after.yaml").stdout);
+        keys.retain(|key| !key.starts_with("unstaged"));
+        let spell = |key: &String| match dice.below(6) {
+            0 => None,
+            1 => Some(format!("{}-00000000", key.rsplit_once('-').unwrap().0)),
+            _ => Some(key.clone()),
+        };
+        let written = keys.iter().filter_map(spell).chain(["unstaged-00000000".to_owned()]);
+        site.amend("commit", "after", &json!({ "accept": Value::from_iter(written.map(|key| (key, "x"))) }));
+        let report = diff("commit.yaml");
+        let outcome = site.run("commit", End::Never);
+        let story = format!("seed {seed}\n{:.3000}\n{}", report.stdout, outcome.said);
+        assert_eq!(outcome.code, Some(report.code as u8), "{story}");
+        let last = outcome.said.lines().last().unwrap();
+        if last.contains("`accept: {") {
+            let asked = acceptance(last);
+            let printed = keys_in(&report.stdout);
+            assert!(asked["accept"].as_object().unwrap().keys().all(|key| printed.contains(key)), "{story}");
+        }
+        *(if report.code == 0 { &mut passes } else { &mut stops }) += 1;
+    }
+    assert!(passes >= 3 && stops >= 3, "{passes} pass, and {stops} stop");
 }
 
 #[test]

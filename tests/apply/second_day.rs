@@ -20,7 +20,7 @@ fn started(world: &World, job: &str) -> bool {
 }
 
 /// Removes what the manifests of older versions lack.
-fn without_carried_values(world: &mut World) {
+pub fn without_carried_values(world: &mut World) {
     assert!(world.remove(&"configmap/orders-rendered-values".parse().unwrap(), Cascade::Background));
 }
 
@@ -147,7 +147,9 @@ fn a_folder_and_values_are_abandoned_alike() {
 #[test]
 fn the_values_at_the_start_of_an_unfinished_plan_roll_it_back() {
     let lab = Lab::new(&[("old", json!({ "platform": { "version": "8.2.0" } })), ("new", json!({}))]);
-    let mut world = lab.running("old", Manager::ClientSide);
+    let mut world = World::answering();
+    world.apply_all(&lab.manifests("old"), Manager::ClientSide);
+    world.settle();
     lab.interrupt(&mut world, "-f new.yaml", "statefulset/orders-kafka");
     lab.ends(&mut world, "-f old.yaml", 0, &["rolling back 02-new-brokers", "rolling back 01-new-controllers"]);
     lab.assert_complete(&world, "old", "");
@@ -231,6 +233,24 @@ fn a_dry_run_changes_nothing_and_ctrl_c_frees_the_lock() {
 }
 
 #[test]
+fn advice_keeps_the_cluster_the_namespace_and_the_field_manager() {
+    let lab = Lab::new(&[("old", json!({ "namespace": null }))]);
+    let mut world = lab.installed("old");
+    let flags = "--set kafka.podAnnotations.crash=yes --context prod --kubeconfig k --field-manager helm --server-side";
+    let own = "-f old.yaml --set kafka.podAnnotations.crash=yes --field-manager helm --server-side -n streaming";
+    let advice = format!("`cpgen apply {own} --rollback --context prod --kubeconfig k`");
+    lab.ends(&mut world, &format!("-f old.yaml {flags}"), 1, &[&advice]);
+    // Other people have other names for the context, and may read the record.
+    assert!(world.get("configmap/orders-apply").unwrap()["data"]["resume"].as_str().unwrap().ends_with(own));
+    lab.ends(
+        &mut world,
+        "-f old.yaml --set kafka.podAnnotations.crash=yes,kafka.env.DB_PASSWORD=hunter2",
+        1,
+        &["--set ... -n"],
+    );
+}
+
+#[test]
 fn a_run_that_waits_makes_few_calls() {
     let lab = Lab::new(&[("old", json!({})), ("broken", kafka(json!({ "podAnnotations": { "crash": "yes" } })))]);
     let world = lab.installed("old");
@@ -245,7 +265,7 @@ fn a_run_that_waits_makes_few_calls() {
 }
 
 /// Edits the record as JSON.
-fn edit_record(world: &mut World, edit: impl FnOnce(&mut Value)) {
+pub fn edit_record(world: &mut World, edit: impl FnOnce(&mut Value)) {
     let packed =
         &mut world.objects.get_mut(&"configmap/orders-apply".parse().unwrap()).unwrap()["binaryData"]["record"];
     let json = miniz_oxide::inflate::decompress_to_vec(&STANDARD.decode(packed.as_str().unwrap()).unwrap()).unwrap();
@@ -257,7 +277,7 @@ fn edit_record(world: &mut World, edit: impl FnOnce(&mut Value)) {
 #[test]
 fn the_record_of_an_older_version_still_resumes_and_rolls_back() {
     let lab = Lab::new(&[("old", json!({ "platform": { "version": "8.2.0" } })), ("new", json!({}))]);
-    let mut world = lab.installed("old");
+    let mut world = lab.answering("old");
     lab.interrupt(&mut world, "-f new.yaml", "statefulset/orders-kafka");
     without_carried_values(&mut world);
     edit_record(&mut world, |record| {

@@ -18,8 +18,8 @@ use crate::apply::{Error, Result};
 use crate::change::risks::unplannable;
 use crate::cluster::{self, ApplyMode, Cascade};
 use crate::manifest::{Object, is_carried_values};
-use crate::model::resolved::looks_secret;
 use crate::observe::history::{self, Outcome, Revision};
+use crate::passwords;
 use crate::plan::format::Rollback;
 use crate::plan::{self, Request, Saved, Side};
 
@@ -71,18 +71,18 @@ pub fn points_between(old: &Side, new: &Side, request: &Request) -> Option<Vec<S
 }
 
 /// Adds a line for each key that differs.
-fn compare(path: &str, old: &Value, new: &Value, changes: &mut Vec<String>) {
+fn compare(path: &str, [old, new]: [&Value; 2], secrets: &BTreeSet<&str>, changes: &mut Vec<String>) {
     let shown = |value: &Value| {
         let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
         let is_short = !value.is_object() && !value.is_array() && text.len() <= 30;
-        Some(text).filter(|text| is_short && !looks_secret(path, text))
+        Some(text).filter(|text| is_short && !secrets.contains(text.as_str()))
     };
     match (old, new) {
         _ if old == new => {}
         (Value::Object(old), Value::Object(new)) => {
             for key in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
-                let [old, new] = [old, new].map(|map| map.get(key).unwrap_or(&Value::Null));
-                compare(&if path.is_empty() { key.clone() } else { format!("{path}.{key}") }, old, new, changes);
+                let values = [old, new].map(|map| map.get(key).unwrap_or(&Value::Null));
+                compare(&if path.is_empty() { key.clone() } else { format!("{path}.{key}") }, values, secrets, changes);
             }
         }
         (Value::Null, _) => {
@@ -98,7 +98,9 @@ fn compare(path: &str, old: &Value, new: &Value, changes: &mut Vec<String>) {
 
 fn changes(old: &Side, new: &Side) -> Vec<String> {
     let mut changes = Vec::new();
-    compare("", &old.tree.to_json(), &new.tree.to_json(), &mut changes);
+    let secrets =
+        [old, new].into_iter().flat_map(|side| passwords::places(&side.tree)).map(|secret| secret.text).collect();
+    compare("", [&old.tree.to_json(), &new.tree.to_json()], &secrets, &mut changes);
     let is_edited = |key: &String, text: &str| old.files.get(key).is_some_and(|before| before.text != text);
     changes
         .extend(new.files.iter().filter(|(key, file)| is_edited(key, &file.text)).map(|(_, file)| file.name.clone()));

@@ -19,6 +19,7 @@ use super::{Fact, Observation, pod, record};
 use crate::cluster::{Error, ErrorKind, Kubectl, Listing, MOST_AT_ONCE, Query, Result, at_once, both};
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
+use crate::passwords::scrub_messages;
 
 pub(crate) use evidence::{reason, warnings};
 pub(crate) use nodes::{MetadataLevel, Partitions, metadata_level, partitions};
@@ -94,7 +95,8 @@ pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observ
 }
 
 impl Observation {
-    fn add(&mut self, object: Value) {
+    fn add(&mut self, mut object: Value) {
+        scrub_messages(&mut object);
         match text(&object, "/kind") {
             "Pod" => self.pods.push(object),
             "PersistentVolumeClaim" => self.claims.push(object),

@@ -17,6 +17,21 @@ pub struct Kafka {
     pub stopped: Vec<String>,
     /// This broker never catches up after a restart.
     pub slow: Option<&'static str>,
+    /// Topics with one partition: the name, the pods with a replica, and `min.insync.replicas`.
+    pub topics: &'static [(&'static str, &'static [&'static str], usize)],
+}
+
+impl Kafka {
+    /// Returns the MBeans of the partitions that a broker has. The first replica leads.
+    fn partitions(&self, pod: &str) -> Value {
+        let own = self.topics.iter().filter(|(_, replicas, _)| replicas.contains(&pod));
+        let beans = own.flat_map(|(topic, replicas, min_isr)| {
+            let is_at_min_isr = replicas[0] == pod && replicas.len() <= *min_isr;
+            [("log:type=Log,name=Size", 1), ("cluster:type=Partition,name=AtMinIsr", u8::from(is_at_min_isr))]
+                .map(|(bean, value)| (format!("kafka.{bean},topic={topic},partition=0"), json!({ "Value": value })))
+        });
+        beans.collect()
+    }
 }
 
 fn name(pod: &Value) -> &str {
@@ -93,6 +108,9 @@ impl World {
         let leader = controllers.iter().find(|pod| **pod == kafka.leader).or(controllers.first()).copied();
         let answer = |task: &&str| {
             let words: Vec<&str> = task.split(' ').collect();
+            if let ["partitions", pod, ..] = words[..] {
+                return [words[0], pod, "0", &json!({ "value": kafka.partitions(pod) }).to_string(), ""].join("\0");
+            }
             let mut beans = match words[..] {
                 ["jolokia", _, "b", ..] => vec![
                     ("server:type=KafkaServer,name=BrokerState", 3),

@@ -50,6 +50,10 @@ pub struct World {
     pub metadata_level: Option<u64>,
     /// The user may not read these kinds, or use these subresources: `secret`, `pods/exec`, `pods/eviction`.
     pub forbidden: &'static [&'static str],
+    /// A deletion of this kind reports success, and has no effect.
+    pub undeletable: Option<&'static str>,
+    /// True while the disruption budgets allow no eviction.
+    pub is_budget_spent: bool,
     /// These Secrets do not exist.
     pub missing_secrets: &'static [&'static str],
     /// The writes at which runs have ended with [`End::AtNewWrite`].
@@ -112,6 +116,11 @@ impl Memory {
 }
 
 impl World {
+    /// Returns an empty cluster whose nodes will answer.
+    pub fn answering() -> World {
+        World { kafka: Some(Kafka::default()), ..World::default() }
+    }
+
     pub fn run_with(&mut self, command: impl Fn(&dyn Kubectl, &dyn Host) -> Result<u8, Failure>, end: End) -> Outcome {
         self.run_in(command, State { end, ..State::default() })
     }

@@ -166,6 +166,17 @@ impl State {
         }
     }
 
+    fn delete_seen(&mut self, seen: &Value, cascade: Cascade) -> Result<()> {
+        let name = ObjectRef::of(seen);
+        match self.world.objects.get(&name) {
+            Some(live) if live["metadata"]["uid"] != seen["metadata"]["uid"] => {
+                error(ErrorKind::Conflict, &name, "has another UID")
+            }
+            _ if self.world.undeletable == Some(&name.kind) => Ok(()),
+            _ => self.write(&name, None, cascade),
+        }
+    }
+
     /// Changes one object, or deletes it, and kills the run if it is time.
     fn write(&mut self, name: &ObjectRef, object: Option<Value>, cascade: Cascade) -> Result<()> {
         self.check()?;
@@ -269,10 +280,14 @@ impl Kubectl for Memory {
         })
     }
 
-    fn apply(&self, _: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
+    fn apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
+        self.apply_and_read(namespace, objects, mode).map(drop)
+    }
+
+    fn apply_and_read(&self, _: &str, objects: &[&Value], mode: &ApplyMode) -> Result<Vec<Value>> {
         let manager = if mode.is_server_side { Manager::ServerSide(mode.manager()) } else { Manager::ClientSide };
         if objects.is_empty() {
-            return Ok(());
+            return Ok(Vec::new());
         }
         self.call(Moment::of_manifests(objects, mode.is_dry_run), |state| {
             let mut result = Ok(());
@@ -285,7 +300,8 @@ impl Kubectl for Memory {
             }
             state.applies += usize::from(!mode.is_dry_run);
             state.is_dead |= state.end == End::AfterApplies(state.applies);
-            result
+            let stored = objects.iter().filter_map(|manifest| state.world.objects.get(&ObjectRef::of(manifest)));
+            result.map(|()| state.witness.see(stored.cloned().collect()))
         })
     }
 
@@ -331,6 +347,25 @@ impl Kubectl for Memory {
         }
         let delete = |state: &mut State| names.iter().try_for_each(|name| state.write(name, None, cascade));
         self.call(Moment::of(names, Moment::Write), delete)
+    }
+
+    fn delete_seen(&self, _: &str, seen: &[&Value], cascade: Cascade) -> Result<()> {
+        if seen.is_empty() {
+            return Ok(());
+        }
+        self.call(Moment::of_manifests(seen, false), |state| {
+            seen.iter().try_for_each(|object| state.delete_seen(object, cascade))
+        })
+    }
+
+    fn evict(&self, _: &str, pod: &Value) -> Result<bool> {
+        self.call(Moment::Write, |state| {
+            state.allow("pods/eviction")?;
+            if state.world.is_budget_spent {
+                return Ok(false);
+            }
+            state.delete_seen(pod, Cascade::Background).map(|()| true)
+        })
     }
 
     fn logs(&self, _: &Logs) -> Result<String> {

@@ -1,0 +1,71 @@
+//! What cpgen deletes, and what stays.
+
+use serde_json::{Value, json};
+
+use super::lab::{Lab, platform_objects};
+use crate::support::memory::World;
+
+const PROXY: &str = "deployment.apps/orders-rest-proxy";
+
+fn lab() -> Lab {
+    let brokers = |count: u32| json!({ "kafka": { "replicas": count } });
+    Lab::new(&[("proxy", json!({ "restProxy": { "enabled": true } })), ("three", brokers(3)), ("five", brokers(5))])
+}
+
+fn mark(world: &mut World, name: &str, (map, key, value): (&str, &str, &str)) {
+    world.edit(name, |object: &mut Value| object["metadata"][map][key] = value.into());
+}
+
+#[test]
+fn an_object_with_a_keep_annotation_stays_and_is_named() {
+    let lab = lab();
+    let start = lab.installed("proxy");
+    for keep in [
+        ("annotations", "helm.sh/resource-policy", "keep"),
+        ("annotations", "argocd.argoproj.io/sync-options", "Validate=false,Prune=false"),
+        ("labels", "kustomize.toolkit.fluxcd.io/prune", "disabled"),
+    ] {
+        let mut world = start.clone();
+        mark(&mut world, PROXY, keep);
+        let kept = format!("kept, because they are marked not to be deleted: {PROXY}");
+        lab.ends(&mut world, "-f three.yaml --accept pruned-in-use", 0, &[&kept, "complete"]);
+        assert!(world.get(PROXY).is_some() && world.get("service/orders-rest-proxy").is_none());
+        let mut removed = world.clone();
+        mark(&mut removed, "persistentvolumeclaim/disk0-orders-kafka-1", keep);
+        lab.ends(&mut removed, "uninstall orders --delete-pvcs --accept delete-pvc", 0, &[&kept]);
+        let left = Vec::from_iter(removed.objects.keys().map(ToString::to_string));
+        assert_eq!(left, [PROXY, "persistentvolumeclaim/disk0-orders-kafka-1"]);
+        // Without the mark, it goes.
+        mark(&mut world, PROXY, (keep.0, keep.1, ""));
+        lab.ends(&mut world, "-f three.yaml", 0, &["prune: "]);
+        lab.assert_complete(&world, "three", "");
+    }
+}
+
+#[test]
+fn a_deletion_counts_when_it_is_seen() {
+    let lab = lab();
+    let mut world = lab.installed("proxy");
+    world.undeletable = Some("deployment");
+    lab.ends(&mut world, "-f three.yaml", 1, &[&format!("{PROXY} is not being deleted")]);
+    world.undeletable = None;
+    let said = lab.ends(&mut world, "-f three.yaml", 0, &[&format!("prune: {PROXY}")]).said;
+    lab.assert_complete(&world, "three", &said);
+}
+
+#[test]
+fn a_reinstall_that_leaves_pvcs_without_a_node_is_a_risk() {
+    let lab = lab();
+    let mut world = lab.installed("five");
+    let mut drained = world.clone();
+    lab.ends(&mut world, "uninstall orders", 0, &["complete"]);
+    lab.ends(&mut world, "-f three.yaml", 1, &["risk[orphaned-pvc]", "disk0-orders-kafka-3, disk0-orders-kafka-4"]);
+    assert_eq!(platform_objects(&world).count(), 0);
+    lab.ends(&mut world, "-f five.yaml", 0, &["complete"]);
+
+    // The PVCs of drained brokers have no partitions, until these brokers come back.
+    for line in ["-f three.yaml", "uninstall orders", "-f three.yaml", "-f five.yaml", "uninstall orders"] {
+        lab.ends(&mut drained, line, 0, &["complete"]);
+    }
+    lab.ends(&mut drained, "-f three.yaml", 1, &["risk[orphaned-pvc]"]);
+}
