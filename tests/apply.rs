@@ -68,8 +68,8 @@ fn calls_that_write_state_their_flags_and_the_uid() {
         case $* in
           version*) echo '{"clientVersion": {"minor": "34"}, "serverVersion": {"minor": "34"}}' ;;
           api-resources*) echo configmaps ;;
-          "get lease"*) [ ! -e lease ] || { read -r lease <lease; echo "$lease"; } ;;
-          create*) read -r list; lease=${list#*[}; lease=${lease%]*}; echo "${lease%%\"name\"*}\"uid\":\"u1\",\"namespace\":\"n\",\"name\"${lease#*\"name\"}" >lease ;;
+          get*" lease."*) [ ! -e lease ] || { read -r lease <lease; echo "$lease"; } ;;
+          create*) read -r list; lease=${list#*\[}; lease=${lease%\]*}; echo "${lease%%\"name\"*}\"uid\":\"u1\",\"namespace\":\"n\",\"name\"${lease#*\"name\"}" >lease ;;
           delete*) read -r options; echo "$options" >>calls ;;
           "get Namespace"*) echo n ;;
           apply*) exit 1 ;;

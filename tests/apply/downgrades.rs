@@ -78,12 +78,23 @@ fn the_unknown_version_of_a_crashed_upgrade_is_a_risk() {
     {
         world.edit(&pod, |pod| pod["status"]["conditions"][0]["status"] = "False".into());
     }
+    world.settle();
     for line in BACK {
         let texts = ["no broker or controller is Ready", "--accept version-order"];
         assert_eq!(lab.ends(&mut world, line, 1, &texts).writes, 0);
     }
-    let said = lab.ends(&mut world, "rollback --accept version-order", 0, &["complete"]).said;
-    lab.assert_complete(&world, "old", &said);
+    // No broker gets Ready before the controller is back.
+    let mut stuck = world.clone();
+    lab.ends(
+        &mut stuck,
+        "-f new.yaml --rollback --accept version-order",
+        1,
+        &["apply the earlier values", "no progress"],
+    );
+    for (mut world, line) in [(world, "rollback"), (stuck, "-f old.yaml")] {
+        let said = lab.ends(&mut world, &format!("{line} --accept version-order"), 0, &["complete"]).said;
+        lab.assert_complete(&world, "old", &said);
+    }
 }
 
 #[test]
@@ -108,7 +119,7 @@ fn an_upgrade_is_planned_from_what_an_older_cpgen_has_recorded() {
         let mut manifests = lab.manifests("old").to_vec();
         for set in manifests.iter_mut().filter(|object| object["kind"] == "StatefulSet") {
             set["metadata"].as_object_mut().unwrap().shift_remove("annotations");
-            set["spec"]["template"]["metadata"]["annotations"]["cpgen.dev/checksum"] = "older".into();
+            set["spec"]["template"]["metadata"]["annotations"]["cpgen.dev/config-checksum"] = "older".into();
         }
         world.apply_all(&manifests, Manager::ClientSide);
         world.settle();

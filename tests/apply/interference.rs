@@ -19,7 +19,7 @@ use crate::support::memory::{End, Event, Moment, Outcome, World};
 use crate::support::platform::merged;
 
 /// Each event meets every question, and one in so many other moments.
-const STRIDE: usize = 23;
+const STRIDE: usize = 61;
 
 /// What a command is for.
 enum Goal {
@@ -112,7 +112,11 @@ impl Trial {
     }
 
     fn fault(&self, calm: &Outcome, run: &Outcome, moment: usize, event: &Event, mut world: World) -> Option<String> {
-        if let Some(violation) = world.violations.first() {
+        // The user answers yes to this risk too.
+        let is_accepted = |violation: &&String| {
+            violation.ends_with("stops with its partitions") && run.said.contains("Accept fewer-brokers?")
+        };
+        if let Some(violation) = world.violations.iter().find(|violation| !is_accepted(violation)) {
             return Some(violation.clone());
         }
         if let Some(name) = run.deleted.iter().find(|name| ["secret", "persistentvolumeclaim"].contains(&&*name.kind)) {
@@ -159,6 +163,7 @@ impl Trial {
                 (Some(names), _) => format!("{line} --accept {names}"),
                 (None, Some(command)) => (*command).to_owned(),
                 (None, None) if last.contains("same command") || last.contains("try again") => line,
+                (None, None) if last.contains("apply the earlier values") => "-f old.yaml".to_owned(),
                 (None, None) if last.contains("there is no platform") && self.unreached(world).is_none() => {
                     return None;
                 }

@@ -65,6 +65,16 @@ impl Site {
         }
     }
 
+    /// Deletes what the tool has applied, and these manifests lack.
+    fn prune(&mut self, manifests: &[Value]) {
+        let names: Vec<ObjectRef> = manifests.iter().map(ObjectRef::of).collect();
+        let is_tracked = |object: &Value| {
+            object["metadata"]["annotations"][TRACKING].is_string()
+                || !label(object, "kustomize.toolkit.fluxcd.io/name").is_empty()
+        };
+        self.world.objects.retain(|name, object| names.contains(name) || !is_tracked(object));
+    }
+
     /// Applies the objects of the runner, and returns the arguments of its Job.
     fn start(&mut self, commit: &str) -> String {
         let own: Vec<Value> = self.lab.manifests(commit).iter().filter(|object| is_runner(object)).cloned().collect();
@@ -97,6 +107,7 @@ impl Site {
         let before = self.specs();
         let manifests = self.lab.manifests(commit);
         self.apply(&manifests);
+        self.prune(&manifests);
         assert!(outcome.said.contains("no stages") || before == self.specs(), "{}", outcome.said);
         self.world.settle();
         self.lab.assert_complete(&self.world, commit, &outcome.said);
@@ -303,7 +314,9 @@ fn a_sync_that_has_failed_half_way_misleads_neither_its_correction_nor_its_rever
         let mut site = Site::new("argocd");
         site.amend("next", "old", &change);
         let all = site.lab.manifests("next");
-        site.apply(&Vec::from_iter(all.iter().filter(|object| object["kind"] != "StatefulSet").cloned()));
+        site.apply(&Vec::from_iter(
+            all.iter().filter(|object| object["kind"] != "StatefulSet" && !is_runner(object)).cloned(),
+        ));
         let half = site.world.clone();
         site.syncs("next", &["applied only in part", stage]);
         site.world = half.clone();

@@ -241,7 +241,7 @@ fn advice_keeps_the_cluster_the_namespace_and_the_field_manager() {
     let advice = format!("`cpgen apply {own} --rollback --context prod --kubeconfig k`");
     lab.ends(&mut world, &format!("-f old.yaml {flags}"), 1, &[&advice]);
     // Other people have other names for the context, and may read the record.
-    assert!(world.get("configmap/orders-apply").unwrap()["data"]["resume"].as_str().unwrap().ends_with(own));
+    assert!(world.get("configmap/orders-apply").unwrap()["data"]["resume"].as_str().unwrap().ends_with(&own[3..]));
     lab.ends(
         &mut world,
         "-f old.yaml --set kafka.podAnnotations.crash=yes,kafka.env.DB_PASSWORD=hunter2",

@@ -10,7 +10,7 @@
 use serde_json::Value;
 
 use super::checks::Findings;
-use super::route::StageRun;
+use super::route::{Route, StageRun};
 use crate::apply::look::Snapshot;
 use crate::apply::look::inventory::{label, values_of};
 use crate::apply::{Error, Result};
@@ -86,7 +86,23 @@ pub fn of_stages<'s>(
         let downgrade = Downgrade::new(set, risk.map(|risk| risk.sentence.as_str()), snapshot, &way_out)?;
         Some(Downgrade { is_planned: risk.is_some_and(|risk| risk.handled), ..downgrade })
     };
-    stages.clone().flat_map(|stage| older(stage.wanted(), snapshot.workloads())).filter_map(of_set).collect()
+    let mut sets: Vec<&Value> = stages.clone().flat_map(|stage| older(stage.wanted(), snapshot.workloads())).collect();
+    sets.sort_by_key(|set| pod::name(set));
+    let mut all: Vec<Downgrade> = sets.into_iter().filter_map(of_set).collect();
+    // Like `cpgen diff`, it names the risk once, at the first StatefulSet.
+    all.iter_mut().skip(1).for_each(|downgrade| downgrade.objection = None);
+    all
+}
+
+/// Returns a StatefulSet without a majority that only a later stage of `route` gives its older version.
+pub fn awaited_in_vain(route: &Route, snapshot: &Snapshot) -> Option<ObjectRef> {
+    let older_in = |stage: &StageRun| Vec::from_iter(older(stage.wanted(), snapshot.workloads()).map(ObjectRef::of));
+    let (first, last) = (older_in(route.stages().next()?), older_in(route.stages().next_back()?));
+    let is_down = |set: &Value| {
+        set["status"]["readyReplicas"].as_u64().unwrap_or(0) * 2 <= set["spec"]["replicas"].as_u64().unwrap_or(1)
+    };
+    let has_pods = |set: &&Value| set["spec"]["replicas"] != 0;
+    last.into_iter().find(|name| !first.contains(name) && snapshot.find(name).filter(has_pods).is_some_and(is_down))
 }
 
 /// Returns the downgrades in a sync of `wanted`. The values have accepted their risk, so only a refusal can come of them.

@@ -12,14 +12,15 @@ use super::course::{Chooser, Way};
 use super::review::{Change, review};
 use super::{Checks, downgrade, pvcs};
 use crate::apply::look::fields::is_scaled_by_hand;
-use crate::apply::look::inventory::{is_node_set, label, values_of};
+use crate::apply::look::inventory::{is_node_set, is_protected, label, values_of};
 use crate::apply::store::running::Running;
 use crate::apply::{Error, LoadedPlan, Result, shortened};
 use crate::change::accept::Objection;
-use crate::change::risks::{MEASURED, RiskName, unplannable};
+use crate::change::risks::{MEASURED, RiskName};
 use crate::cluster::ObjectRef;
 use crate::manifest::Object;
 use crate::model::resolved::PLATFORM_LABEL;
+use crate::observe::owner;
 use crate::plan::format::Action;
 
 fn component(object: &Value) -> &str {
@@ -30,6 +31,15 @@ impl Chooser<'_> {
     /// True in the runner, unless a plan has left work that only cpgen can do.
     pub fn may_leave_to_tool(&self) -> bool {
         self.tool.is_some() && self.record().unfinished().is_none() && !self.record().has_leftover_moves
+    }
+
+    /// True if cpgen has applied objects that `objects` lack, and that the tool would not prune because it has never seen them.
+    pub fn has_leftovers_of_its_own(&self, objects: &[Object]) -> bool {
+        let wanted: BTreeSet<ObjectRef> = values_of(objects).map(ObjectRef::of).collect();
+        // Jobs expire.
+        let unwanted = self.record().objects.difference(&wanted).filter(|name| !name.is_job());
+        let mut live = unwanted.filter_map(|name| self.inputs.snapshot.find(name));
+        live.any(|object| !is_protected(object) && owner::of([object]).is_empty())
     }
 
     /// Returns the objects before a change. The manifests do not carry topics, users, connectors, schemas and queries.
@@ -79,7 +89,9 @@ impl Chooser<'_> {
 
     /// Returns the refusal for values without a plan. In the runner, it has the keys that let the planner take these `risks`.
     pub fn unplannable(&self, error: Error, risks: &[Objection]) -> Error {
-        let fatal: Vec<&Objection> = risks.iter().filter(|one| unplannable().any(|name| one.risk == *name)).collect();
+        let Error::Findings(findings) = &error else { return error };
+        let rules: Vec<&str> = findings.clone().into_iter().map(|finding| finding.rule).collect();
+        let fatal: Vec<&Objection> = risks.iter().filter(|one| rules.contains(&one.risk.as_str())).collect();
         match self.tool.is_some() && !fatal.is_empty() {
             true => Error::Stopped(format!(
                 "{}. In the values, that is `{}`",

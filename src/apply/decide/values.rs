@@ -10,6 +10,9 @@
 //! | an unfinished plan | others | a new plan from where the cluster is |
 //! | a plan that has ended | its start, and older or without a plan of their own | revert it |
 //! | else | | what [`review`] finds: a new plan, a change at once, or a refusal |
+//!
+//! An upgrade is not reverted stage by stage while its controllers are down, because no broker would get Ready. A new plan then
+//! gives all nodes the older version at once.
 
 use super::course::{Chooser, IN_STAGES, Way, nothing_to_roll_back};
 use super::objections::Situation;
@@ -56,7 +59,14 @@ impl Chooser<'_> {
             Some(recorded) if is_rollback && is_same_platform(recorded.plan.end(), objects) => {
                 let Recorded { plan, progress, position, .. } = recorded;
                 self.own_objects_of(&plan);
-                Way::Follow(route::back(&plan, &self.continued(progress), position, None)?)
+                let route = route::back(&plan, &self.continued(progress), position, None)?;
+                if let Some(set) = downgrade::awaited_in_vain(&route, self.inputs.snapshot) {
+                    self.note(format!(
+                        "note: {set} is down, and the first stages wait for it; if it stays down, stop this run, and apply the \
+                         earlier values, which gives all nodes their version at once"
+                    ));
+                }
+                Way::Follow(route)
             }
             Some(recorded) if recorded.progress.state != State::Ended => {
                 self.leave_unfinished(recorded, new, objects)?
@@ -155,7 +165,9 @@ impl Chooser<'_> {
         let Recorded { plan, progress, position, .. } = recorded;
         let mut route = route::back(plan, progress, *position, None)?;
         let goes_back = || downgrade::older(objects, self.inputs.snapshot.workloads()).next().is_some();
+        let is_held_up = downgrade::awaited_in_vain(&route, self.inputs.snapshot).is_some();
         match &route.ending {
+            Ending::Complete if is_held_up && !self.inputs.options.is_rollback => return self.new_course(new, objects),
             Ending::Complete if is_same_platform(plan.start(), objects) => {}
             Ending::NoReturn(reason) if goes_back() => {
                 let way_out =
@@ -181,13 +193,16 @@ impl Chooser<'_> {
         let is_at_end = || self.inventory(plan.end()).differences(plan.end()).is_empty();
         let route = (is_same_platform(plan.start(), objects) && is_at_end())
             .then(|| route::back(&plan, &progress, position, None).ok())??;
-        (route.ending == Ending::Complete).then(|| {
-            self.own_objects_of(&plan);
-            Route {
-                introduction: "the last plan has started from these values, so its stages are rolled back".to_owned(),
-                ..route
-            }
-        })
+        (route.ending == Ending::Complete && downgrade::awaited_in_vain(&route, self.inputs.snapshot).is_none()).then(
+            || {
+                self.own_objects_of(&plan);
+                Route {
+                    introduction: "the last plan has started from these values, so its stages are rolled back"
+                        .to_owned(),
+                    ..route
+                }
+            },
+        )
     }
 
     /// Like [`Chooser::new_course`]. If that fails, the user hears why the plan is not simply rolled back.
@@ -270,7 +285,8 @@ impl Chooser<'_> {
             review(&mut diff, change, &Request { accepted: &accepted, ..*rendering });
         let risks: Vec<Objection> = accepted.into_iter().chain(open).collect();
         let skips_stages = matches!(stages, Some(Stages::Refused(_))) && !is_unstaged;
-        if self.may_leave_to_tool() && (skips_stages || stages.is_none() && !diff.is_refused()) {
+        let is_plain = stages.is_none() && !diff.is_refused() && !self.has_leftovers_of_its_own(objects);
+        if self.may_leave_to_tool() && (skips_stages || is_plain) {
             return Ok(self.leave_to_tool(objects, risks, &diff));
         }
         if skips_stages {

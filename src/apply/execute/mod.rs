@@ -101,6 +101,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::PatchPvcs(names, patch) => self.patch_pvcs(names, patch).and_then(|()| waiter.for_pvcs(names))?,
             Step::MarkPvcs(patches) => {
                 for (name, patch) in patches {
+                    self.session.confirm_lock()?;
                     match unless_forbidden(kubectl.patch(namespace, name, &Patch::Merge(patch.clone()))) {
                         Err(Error::Kubectl(error)) if error.kind == ErrorKind::NotFound => {}
                         result => drop(result?),
@@ -176,6 +177,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
                 { "op": "replace", "path": "/metadata/managedFields", "value": entries },
                 { "op": "replace", "path": "/metadata/resourceVersion", "value": live["metadata"]["resourceVersion"] },
             ]);
+            self.session.confirm_lock()?;
             match cluster.kubectl.patch(&cluster.namespace, name, &Patch::Json(patch)) {
                 Err(error) if error.kind == ErrorKind::Conflict && tries_left > 0 => tries_left -= 1,
                 result => return Ok(result?),
@@ -192,6 +194,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             if let Some(fields) = own.as_object_mut().filter(|_| size(&claim) >= size(patch)) {
                 fields.shift_remove("spec");
             }
+            self.session.confirm_lock()?;
             cluster.kubectl.patch(&cluster.namespace, &ObjectRef::of(&claim), &Patch::Merge(own))?;
         }
         Ok(())
@@ -221,7 +224,7 @@ fn uid(object: &Value) -> &str {
     text(object, "/metadata/uid")
 }
 
-/// `None` for a step that only reads, writes the record, or passes a gate for each pod.
+/// `None` for a step that only reads, writes the record, or passes a gate for each object.
 fn gate(step: &Step) -> Option<Gate<'static>> {
     match step {
         Step::Apply(_) | Step::Remove(_, Cascade::Orphan) => Some(Gate::Restarts),
@@ -231,13 +234,15 @@ fn gate(step: &Step) -> Option<Gate<'static>> {
         | Step::Prune(_)
         | Step::AnnounceStop(_)
         | Step::Verify => Some(Gate::Objects),
-        Step::HandOver { .. } | Step::RunAside(..) | Step::MarkPvcs(_) | Step::Create(_) => Some(Gate::Lock),
+        Step::RunAside(..) | Step::Create(_) => Some(Gate::Lock),
         Step::Say(_)
         | Step::Remember(_)
         | Step::SaveRecord(_)
         | Step::BeginRevision { .. }
         | Step::CompleteRevision
         | Step::Rehearse { .. }
+        | Step::HandOver { .. }
+        | Step::MarkPvcs(_)
         | Step::ReplacePods(_)
         | Step::Restart(_)
         | Step::Wait(..)

@@ -159,6 +159,7 @@ pub fn announce_stop(session: &Session, pods: &[Value]) -> Result<()> {
     let mark = json!({ "metadata": { "annotations": { "cpgen.dev/stop-at": second.to_string() } } });
     let maps = maps.into_iter().map(|name| (ObjectRef::new("", "ConfigMap", name), &files));
     for (name, patch) in maps.chain(pods.iter().map(|pod| (ObjectRef::of(pod), &mark))) {
+        session.confirm_lock()?;
         match cluster.kubectl.patch(&cluster.namespace, &name, &Patch::Merge(patch.clone())) {
             // The hooks then wait until their time limit.
             Err(error) if [ErrorKind::NotFound, ErrorKind::Forbidden].contains(&error.kind) => {}
