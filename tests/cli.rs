@@ -300,10 +300,10 @@ fn a_directory_is_written_once_and_left_alone_then() {
         assert_eq!((run.code, run.stdout.as_str()), (0, ""), "{}", run.stderr);
         run.stderr
     };
-    assert_eq!(write(&[]), "out: 9 written, 0 unchanged, 0 removed\n");
+    assert_eq!(write(&[]), "out: 10 written, 0 unchanged, 0 removed\n");
     let modified = |name: &str| fs::metadata(folder.0.join(name)).and_then(|file| file.modified()).expect("a file");
     let before = modified("out/rest-proxy/deployment.yaml");
-    assert_eq!(write(&[]), "out: 0 written, 9 unchanged, 0 removed\n");
+    assert_eq!(write(&[]), "out: 0 written, 10 unchanged, 0 removed\n");
     assert_eq!(modified("out/rest-proxy/deployment.yaml"), before);
     let stream = ok(folder.run(&["render", "-f", "a.yaml"]));
     let files: Vec<String> =
@@ -324,7 +324,7 @@ fn prune_removes_what_is_no_longer_rendered_and_nothing_else() {
     folder.write("out/kustomization.yaml", "precious\n");
     assert!(write(&[]).stderr.contains("0 removed"), "without --prune it stays");
     assert!(folder.has("out/rest-proxy/poddisruptionbudget.yaml"));
-    assert_eq!(write(&["--prune"]).stderr, "out: 0 written, 9 unchanged, 1 removed\n");
+    assert_eq!(write(&["--prune"]).stderr, "out: 0 written, 10 unchanged, 1 removed\n");
     assert!(!folder.has("out/rest-proxy/poddisruptionbudget.yaml"));
     assert_eq!(
         (folder.read("out/rest-proxy/mine.yaml"), folder.read("out/kustomization.yaml")),
@@ -348,7 +348,7 @@ fn a_second_run_waits_for_the_first() {
     assert_eq!(said.next().as_deref(), Some("waiting for another run that writes to out"));
     assert_eq!(folder.files(), ["a.yaml", "out/mine"]);
     drop(first);
-    assert_eq!(said.next().as_deref(), Some("out: 9 written, 0 unchanged, 0 removed"));
+    assert_eq!(said.next().as_deref(), Some("out: 10 written, 0 unchanged, 0 removed"));
     assert!(second.wait().expect("it ends").success());
 }
 
@@ -580,7 +580,7 @@ fn a_fleet_is_written_as_a_whole_or_not_at_all() {
     };
     let run = render(&[]);
     assert_eq!((run.code, run.stdout.as_str()), (0, ""), "{}", run.stderr);
-    assert!(run.stderr.contains("2 platforms, out: 18 written"), "{}", run.stderr);
+    assert!(run.stderr.contains("2 platforms, out: 20 written"), "{}", run.stderr);
     assert!(folder.read("out/north/rest-proxy/deployment.yaml").contains("\n  name: north-rest-proxy\n"));
     assert!(folder.read("out/south/rest-proxy/deployment.yaml").contains("\n  name: given-rest-proxy\n"));
     folder.write("fleet/east.yaml", "kafak: {}\n");

@@ -148,9 +148,9 @@ fn a_platform_that_left_the_fleet_is_pruned() {
     fs::remove_file(folder.0.join("fleet/b.yaml")).unwrap();
     render(&[]);
     assert!(folder.has("out/b/kafka/service.yaml"), "without --prune nothing goes");
-    assert!(render(&["--prune"]).ends_with("47 unchanged, 47 removed\n"));
+    assert!(render(&["--prune"]).ends_with("48 unchanged, 48 removed\n"));
     let left = |top: &str| folder.files().into_iter().filter(|file| file.starts_with(top)).count();
-    assert_eq!((left("out/a/"), left("out/b/"), left("out/alone/")), (49, 1, 49));
+    assert_eq!((left("out/a/"), left("out/b/"), left("out/alone/")), (50, 1, 50));
     assert!(folder.has("out/b/mine.yaml") && !folder.has("out/b/kafka"));
     // An edited list of files cannot reach outside the output directory.
     folder.write("victim/.cpgen-manifest", "precious");

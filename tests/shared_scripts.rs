@@ -29,7 +29,8 @@ fn presets_have_the_shared_scripts_once_and_kubectl_applies_them_first() {
     for profile in profiles() {
         assert_eq!(copies(&Objects::of_profile(&profile)).len(), 1, "{profile}");
         let files = fs::read_to_string(project(&format!("charts-out/{profile}/.cpgen-manifest"))).unwrap();
-        assert_eq!(files.lines().min(), Some("common/configmap-scripts.yaml"), "{profile}");
+        let first = files.lines().filter(|file| file.ends_with(".yaml")).min();
+        assert_eq!(first, Some("common/configmap-scripts.yaml"), "{profile}");
     }
 }
 

@@ -7,6 +7,7 @@ use kube_verdict::source::{Finding, Findings, counted};
 use kube_verdict::verdict::Exceptions;
 use rayon::prelude::*;
 
+use super::folder::mark;
 use super::render::{judged, summary, waiting, with_kustomization, with_runner};
 use super::{Failure, Output, exceptions, input};
 use crate::cli::{Input, Render};
@@ -97,7 +98,8 @@ fn prepare(
     let mut findings = Findings::default();
     let tree = input::tree(&one, &mut findings)?;
     let (platform, checked) = judged(&tree, &one, templates, exceptions, &mut findings)?;
-    let checked = with_kustomization(with_runner(checked, &platform, &one, templates)?, &platform, args)?;
+    let checked =
+        with_kustomization(with_runner(checked, &platform, &one, templates)?, &platform, args)?.with(mark(true));
     Ok(Prepared { identity: (platform.name, platform.namespace), checked, findings })
 }
 

@@ -10,6 +10,7 @@ mod explain;
 mod failure;
 mod files;
 mod fleet;
+mod folder;
 mod forward;
 mod history;
 mod import;

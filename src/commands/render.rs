@@ -4,6 +4,7 @@ use kube_verdict::source::{Findings, visible};
 use kube_verdict::verdict::Exceptions;
 use rayon::ThreadPoolBuilder;
 
+use super::folder::mark;
 use super::input::{self, wrong_flag};
 use super::{Failure, Output, exceptions, fleet};
 use crate::apply::runner;
@@ -44,7 +45,7 @@ pub fn run(args: &Render, output: &mut Output) -> Result<(), Failure> {
         return write_chart(&checked, &platform, folder, output);
     }
     if let Some(folder) = &args.output_dir {
-        let written = emit::directory(&checked, folder, args.prune, waiting)?;
+        let written = emit::directory(&checked.with(mark(args.show_only.is_empty())), folder, args.prune, waiting)?;
         output.messages.push_str(&summary(&written, folder));
         return Ok(());
     }
