@@ -1,23 +1,18 @@
 //! `cpgen apply`.
 
-use std::collections::BTreeMap;
-use std::path::Path;
-
 use clap::Parser;
 use kube_verdict::source::{Findings, shell_word};
 use kube_verdict::verdict::Exceptions;
-use kube_verdict::yaml;
 
+use super::folder::Folder;
 use super::render::{judged, templates};
 use super::running::{connect, exit_code};
-use super::{Failure, Output, exceptions, files, input};
-use crate::apply::{self, Host, LoadedPlan, Options, Wish};
+use super::{Failure, Output, exceptions, input};
+use crate::apply::{self, Host, Options, Wish};
 use crate::change::risks::check_accepted;
 use crate::cli::{Apply, Cli, Command};
 use crate::cluster::{Kubectl, Target};
-use crate::emit::directory::listing;
-use crate::manifest::{Object, is_runner, rank};
-use crate::plan::{Request, folder};
+use crate::plan::Request;
 use crate::render::Templates;
 
 /// A command line of `cpgen apply` whose files have been read. It is public only for the tests, which run it many times against a
@@ -56,7 +51,10 @@ impl Prepared {
         let (wish, templates, words) = match (&args.folder, args.runner.clone().zip(args.runner_id.clone())) {
             (_, Some((platform, id))) => (Wish::Commit { platform, id }, Templates::default(), String::new()),
             (Some(path), _) => {
-                let (wish, root) = of_folder(path)?;
+                let (wish, root) = match Folder::read(path)? {
+                    Folder::Plan { plan, only, root } => (Wish::Plan(plan, only), root),
+                    Folder::Rendered { objects, is_whole: _is_whole } => (Wish::Manifests(objects), path.as_path()),
+                };
                 (wish, Templates::default(), shell_word(root.display()))
             }
             (None, _) => {
@@ -105,60 +103,4 @@ fn flags_of_values(args: &Apply, input: &crate::cli::Input) -> String {
     let has_sets =
         [&input.set, &input.set_string, &input.set_json, &input.set_file].iter().any(|flags| !flags.is_empty());
     paths.chain(texts).chain(has_sets.then(|| "--set ...".to_owned())).collect::<Vec<_>>().join(" ")
-}
-
-/// Returns what a folder asks for, and the folder of the whole plan.
-fn of_folder(path: &Path) -> Result<(Wish, &Path), Failure> {
-    let whole = path.canonicalize().map_err(|error| Failure::io("read", path, error))?;
-    if !whole.is_dir() {
-        return Err(Failure::Usage(format!("{0} is no folder; for a values file, write `-f {0}`", path.display())));
-    }
-    let Some(root) = whole.ancestors().take(2).find(|folder| folder.join(folder::PLAN).exists()) else {
-        if whole.join(listing::PLATFORMS).exists() {
-            return Err(Failure::Usage(format!(
-                "{} has several platforms, or is a plan without {}; apply one folder in it after another, in the order of its README",
-                path.display(),
-                folder::PLAN
-            )));
-        }
-        return Ok((Wish::Manifests(objects(path)?), path));
-    };
-    let (plan, values) = folder::read(root).map_err(|error| Failure::Usage(format!("{error:#}")))?;
-    let name = whole.file_name().unwrap_or_default().to_string_lossy();
-    let only = match plan.position(&name) {
-        _ if root == whole => None,
-        Some(position) => Some(position),
-        None => return Err(Failure::Usage(format!("{name} is no stage of the plan; for a rollback, pass --rollback"))),
-    };
-    let mut folders = BTreeMap::new();
-    for name in plan.edges().map(|edge| &edge.folder).chain([&plan.start]) {
-        if !folders.contains_key(name) {
-            folders.insert(name.clone(), objects(&root.join(name))?);
-        }
-    }
-    let named = path
-        .parent()
-        .filter(|_| only.is_some())
-        .map_or(path, |parent| if parent == Path::new("") { Path::new(".") } else { parent });
-    Ok((Wish::Plan(LoadedPlan { plan, folders, values }, only), named))
-}
-
-/// Reads the manifests of a rendered folder, in the order in which they are applied.
-fn objects(folder: &Path) -> Result<Vec<Object>, Failure> {
-    // A file that is missing would be pruned from the cluster.
-    let listed = std::fs::read_to_string(folder.join(listing::FILES)).unwrap_or_default();
-    if let Some(missing) = listed.lines().map(|line| folder.join(line)).find(|file| !file.exists()) {
-        return Err(Failure::Usage(format!("{} is missing; write the folder again", missing.display())));
-    }
-    let mut objects = Vec::new();
-    for file in files::below(&[folder.to_owned()], &[], "-")? {
-        let source = file.read().map_err(|error| Failure::io("read", &file.path, error))?;
-        let template = file.path.strip_prefix(folder).unwrap_or(&file.path).display().to_string();
-        let all = yaml::read(&source)?
-            .into_iter()
-            .map(|document| Object { template: template.clone(), value: document.value });
-        objects.extend(all.filter(|object| object.kind() != "Kustomization" && !is_runner(&object.value)));
-    }
-    objects.sort_by_cached_key(rank);
-    Ok(objects)
 }
