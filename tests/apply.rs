@@ -6,6 +6,7 @@ mod histories;
 mod lab;
 mod operating;
 mod owners;
+mod partial;
 mod runner;
 mod second_day;
 
