@@ -5,7 +5,7 @@ use crate::scripts::Pod;
 use crate::support::platform::Objects;
 
 /// Replaces the network for the scripts that source `jolokia.sh`. `functions` override the defaults: all is well.
-fn with_network(pod: &Pod, functions: &str) {
+pub fn with_network(pod: &Pod, functions: &str) {
     let defaults = r#"
 is_open() { :; }
 metric() { :; }
@@ -25,7 +25,7 @@ trap '[ $BASHPID != $$ ] || echo "$SECONDS" >waited' EXIT
 }
 
 /// Runs a script that must succeed, and returns the seconds that it has waited.
-fn waited(pod: &Pod, script: &str, env: &[(&str, &str)]) -> u32 {
+pub fn waited(pod: &Pod, script: &str, env: &[(&str, &str)]) -> u32 {
     let output = pod.bash(&[script], env).output().unwrap();
     assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
     pod.0.read("waited").trim().parse().unwrap()
@@ -146,6 +146,18 @@ fn a_pool_waits_long_only_while_the_cluster_depends_on_it() {
     with_network(&pod, &following([0, 0]));
     pod.0.write("tmp/stop", "");
     assert!(waited(&pod, "kafka/stop.sh", &[&OF_POOL[..], &[("STEP", "90")]].concat()) < 90, "the user has decided");
+}
+
+#[test]
+fn a_node_that_is_given_its_turn_waits_only_for_obstacles() {
+    for (network, seconds) in [("", 0..10), ("is_open() { [ $1 != a.h ] || ((SECONDS >= 60)); }", 60..70)] {
+        let pod = brokers();
+        pod.0.write("etc/live/turn", "2 3 20\n");
+        pod.0.write("tmp/turn", "");
+        with_network(&pod, network);
+        let waited = waited(&pod, "kafka/stop.sh", &OF_POOL);
+        assert!(seconds.contains(&waited), "{network}: {waited}");
+    }
 }
 
 #[test]

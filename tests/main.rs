@@ -43,6 +43,7 @@ mod provisioning;
 mod recovery;
 mod reference;
 mod releases;
+mod removal;
 mod renamed;
 mod reports;
 mod repositories;

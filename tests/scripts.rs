@@ -41,6 +41,7 @@ impl Pod {
             // The path of the folder may itself contain `/tmp/`.
             let moved = text.replace("/etc/cpgen", "\u{1}/etc").replace("/tmp/", "\u{1}/tmp/");
             let moved = moved.replace("/proc/1/cmdline", "\u{1}/cmdline").replace("/proc/1/status", "\u{1}/status");
+            let moved = moved.replace("kubernetes.default.svc", "127.0.0.1");
             pod.0.write(path, moved.replace('\u{1}', &root));
         }
         pod.0.write("etc/config/functions.sh", pod.0.read("part/functions.sh"));
@@ -460,21 +461,23 @@ fn a_broker_does_not_stop_while_another_is_away() {
     let [hold, end] = ["tmp/hold", "tmp/stop"].map(|file| pod.0.0.join(file));
     let waits = || {
         let mut running = hook("600").spawn().unwrap();
-        while running.try_wait().unwrap().is_none() && !hold.exists() {
+        let mut has_waited = false;
+        while !has_waited && running.try_wait().unwrap().is_none() {
             thread::sleep(Duration::from_millis(20));
+            has_waited = fs::read(&hold).is_ok_and(|reason| !reason.is_empty());
         }
         fs::write(&end, "").unwrap();
         assert!(running.wait().unwrap().success());
         fs::remove_file(&end).unwrap();
-        fs::remove_file(&hold).is_ok()
+        assert!(fs::read(&hold).unwrap_or_default().is_empty(), "a hook that has ended gives no reason");
+        has_waited
     };
     brokers.iter().for_each(|broker| broker.says(3, 0));
     assert!(!waits(), "all is well: it goes at once");
     brokers[1].says(3, 6);
     assert!(waits(), "another one catches up");
-    assert!(hook("0").status().unwrap().success() && !hold.exists(), "it may not wait");
+    assert!(hook("0").status().unwrap().success(), "it may not wait");
     assert!(hook("1").status().unwrap().success(), "it waits no longer than it may");
-    let _ = fs::remove_file(&hold);
     brokers[0].0[2].store(1, Ordering::SeqCst);
     assert!(!waits(), "it has lost a disk, and its own replicas are what the others miss");
     brokers[1].says(3, 0);

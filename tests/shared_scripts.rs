@@ -134,7 +134,8 @@ impl<'a> Running<'a> {
     fn moved(&self, text: &str) -> String {
         let paths =
             [("/etc/cpgen", "\0/etc"), ("/tmp/", "\0/tmp/"), ("/var/lib/", "\0/var/"), ("/usr/share/java", "\0/share")];
-        let marked = paths.iter().fold(text.replace("2181", &self.port), |text, (from, to)| text.replace(from, to));
+        let text = text.replace("2181", &self.port).replace("kubernetes.default.svc", "127.0.0.1");
+        let marked = paths.iter().fold(text, |text, (from, to)| text.replace(from, to));
         marked.replace('\0', &self.pod.0.0.display().to_string())
     }
 

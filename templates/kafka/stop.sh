@@ -5,9 +5,16 @@
 #
 # Pools roll side by side, so that their nodes get here at the same moment. They take turns by the clock, and wait for up to
 # CPGEN_POOL_HOLD_SECONDS while the cluster depends on them. /tmp/hold says why a node waits, and /tmp/stop ends the wait.
+# /tmp/turn says that this node has its turn: it then waits only for obstacles.
 set -u
 . /etc/cpgen/live/gate.sh
 . /etc/cpgen/live/stopping.sh
+
+# release: ends the hook. An empty /tmp/hold tells `cpgen status` that the server shuts down.
+release() {
+  : >/tmp/hold
+  exit 0
+}
 
 # is_last: whether all other brokers and all controllers or ZooKeeper servers are gone, as when the namespace is deleted.
 is_last() {
@@ -35,16 +42,41 @@ is_needed() {
 is_turn() {
   local now
   printf -v now '%(%s)T' -1
-  ((turns <= 1 || now / 15 % turns == turn && now % 15 < 6 && SECONDS - asked < 6))
+  [ -e /tmp/turn ] || ((turns <= 1 || now / 15 % turns == turn && now % 15 < 6 && SECONDS - asked < 6))
+}
+
+# stop_if_removed: if the platform is removed, stops this combined node with the others, after the brokers that are no members. Their
+# hooks begin together, so they arrive at the same multiple of 30 seconds.
+stop_if_removed() {
+  local now second
+  printf -v now '%(%s)T' -1
+  second=$(((now - SECONDS + 45) / 30 * 30))
+  has_brokers 1 || return 0
+  await_services
+  while [ ! -e /tmp/stop ] && is_removed; do
+    echo "the platform is removed, and its nodes stop together" >/tmp/hold
+    printf -v now '%(%s)T' -1
+    if ((now < second - 6)); then
+      sleep 1
+    elif ((SECONDS < 60)) && has_brokers "$(wc -l </etc/cpgen/live/members)"; then
+      second=$((second + 30))
+    else
+      stop_together "$second"
+      release
+    fi
+  done
 }
 
 is_open 127.0.0.1 "$CPGEN_READY_PORT" || { await_handler; exit; }
-[ -e /tmp/without-jolokia ] && exit 0
+[ -e /tmp/without-jolokia ] && release
 if is_planned_stop; then
   [ ! -f /etc/cpgen/live/members ] || stop_together
-  exit 0
+  release
 fi
-[ ! -f /etc/cpgen/live/members ] || . /etc/cpgen/live/majority.sh
+if [ -f /etc/cpgen/live/members ]; then
+  . /etc/cpgen/live/majority.sh
+  stop_if_removed
+fi
 turn=0 turns=1 quiet=0
 [ ! -f /etc/cpgen/live/turn ] || read -r turn turns quiet </etc/cpgen/live/turn
 offline=$(value 127.0.0.1 kafka.log:type=LogManager,name=OfflineLogDirectoryCount)
@@ -53,17 +85,19 @@ limit=$((${CPGEN_POOL_HOLD_SECONDS:-0} + CPGEN_HOLD_SECONDS))
 healthy=0 needed=0
 while [ "$SECONDS" -lt "$limit" ] && [ ! -e /tmp/stop ]; do
   asked=$SECONDS
+  [ ! -e /tmp/turn ] || quiet=0
   held=$(obstacles)
   if [ -n "$held" ]; then
-    is_last && exit 0
+    is_last && release
     healthy=$SECONDS
   fi
   if [ -z "$held" ] || { [ -n "${CPGEN_POOL_HOLD_SECONDS:-}" ] && is_needed; }; then
     needed=$SECONDS
   fi
   if { [ -z "$held" ] && ((SECONDS - healthy >= quiet)); } || ((SECONDS - needed >= CPGEN_HOLD_SECONDS)); then
-    is_turn && exit 0
+    is_turn && release
   fi
   echo "${held:-waiting for the turn of this pool}" >/tmp/hold
   sleep 2
 done
+release

@@ -22,13 +22,20 @@ is_voting() {
     ((leader >= 0 && theirs >= own))
 }
 
-# hold PORT CHECK: waits until the quorum can do without this member. One whose PORT is closed does not wait.
+# hold PORT CHECK [OTHER]: waits until the quorum can do without this member, and OTHER prints no reason to wait. One whose PORT is
+# closed does not wait.
 hold() {
-  local limit
+  local limit held
   is_open 127.0.0.1 "$1" || { await_handler; return; }
   is_planned_stop && return 0
   read -r limit </etc/cpgen/live/hold-seconds
-  while [ "$SECONDS" -lt "$limit" ] && [ -n "$(absent_members "$2")" ] && ! is_alone /etc/cpgen/live/members; do
+  while [ "$SECONDS" -lt "$limit" ]; do
+    held=$("${3:-:}")
+    if [ -z "$held" ]; then
+      held=$(absent_members "$2")
+      [ -n "$held" ] && ! is_alone /etc/cpgen/live/members || return 0
+    fi
+    echo "$held" >/tmp/hold
     sleep 2
   done
 }

@@ -6,3 +6,4 @@ set -u
 . /etc/cpgen/live/majority.sh
 
 hold 2181 is_serving
+: >/tmp/hold
