@@ -135,9 +135,16 @@ data:
     #
     # Pools roll side by side, so that their nodes get here at the same moment. They take turns by the clock, and wait for up to
     # CPGEN_POOL_HOLD_SECONDS while the cluster depends on them. /tmp/hold says why a node waits, and /tmp/stop ends the wait.
+    # /tmp/turn says that this node has its turn: it then waits only for obstacles.
     set -u
     . /etc/cpgen/live/gate.sh
     . /etc/cpgen/live/stopping.sh
+
+    # release: ends the hook. An empty /tmp/hold tells `cpgen status` that the server shuts down.
+    release() {
+      : >/tmp/hold
+      exit 0
+    }
 
     # is_last: whether all other brokers and all controllers or ZooKeeper servers are gone, as when the namespace is deleted.
     is_last() {
@@ -165,16 +172,41 @@ data:
     is_turn() {
       local now
       printf -v now '%(%s)T' -1
-      ((turns <= 1 || now / 15 % turns == turn && now % 15 < 6 && SECONDS - asked < 6))
+      [ -e /tmp/turn ] || ((turns <= 1 || now / 15 % turns == turn && now % 15 < 6 && SECONDS - asked < 6))
+    }
+
+    # stop_if_removed: if the platform is removed, stops this combined node with the others, after the brokers that are no members. Their
+    # hooks begin together, so they arrive at the same multiple of 30 seconds.
+    stop_if_removed() {
+      local now second
+      printf -v now '%(%s)T' -1
+      second=$(((now - SECONDS + 45) / 30 * 30))
+      has_brokers 1 || return 0
+      await_services
+      while [ ! -e /tmp/stop ] && is_removed; do
+        echo "the platform is removed, and its nodes stop together" >/tmp/hold
+        printf -v now '%(%s)T' -1
+        if ((now < second - 6)); then
+          sleep 1
+        elif ((SECONDS < 60)) && has_brokers "$(wc -l </etc/cpgen/live/members)"; then
+          second=$((second + 30))
+        else
+          stop_together "$second"
+          release
+        fi
+      done
     }
 
     is_open 127.0.0.1 "$CPGEN_READY_PORT" || { await_handler; exit; }
-    [ -e /tmp/without-jolokia ] && exit 0
+    [ -e /tmp/without-jolokia ] && release
     if is_planned_stop; then
       [ ! -f /etc/cpgen/live/members ] || stop_together
-      exit 0
+      release
     fi
-    [ ! -f /etc/cpgen/live/members ] || . /etc/cpgen/live/majority.sh
+    if [ -f /etc/cpgen/live/members ]; then
+      . /etc/cpgen/live/majority.sh
+      stop_if_removed
+    fi
     turn=0 turns=1 quiet=0
     [ ! -f /etc/cpgen/live/turn ] || read -r turn turns quiet </etc/cpgen/live/turn
     offline=$(value 127.0.0.1 kafka.log:type=LogManager,name=OfflineLogDirectoryCount)
@@ -183,20 +215,22 @@ data:
     healthy=0 needed=0
     while [ "$SECONDS" -lt "$limit" ] && [ ! -e /tmp/stop ]; do
       asked=$SECONDS
+      [ ! -e /tmp/turn ] || quiet=0
       held=$(obstacles)
       if [ -n "$held" ]; then
-        is_last && exit 0
+        is_last && release
         healthy=$SECONDS
       fi
       if [ -z "$held" ] || { [ -n "${CPGEN_POOL_HOLD_SECONDS:-}" ] && is_needed; }; then
         needed=$SECONDS
       fi
       if { [ -z "$held" ] && ((SECONDS - healthy >= quiet)); } || ((SECONDS - needed >= CPGEN_HOLD_SECONDS)); then
-        is_turn && exit 0
+        is_turn && release
       fi
       echo "${held:-waiting for the turn of this pool}" >/tmp/hold
       sleep 2
     done
+    release
   stopping.sh: |
     # What the preStop hooks of brokers, controllers and ZooKeeper servers share.
 
@@ -222,18 +256,60 @@ data:
       [ "$(cat /etc/cpgen/live/stop-until 2>/dev/null)" -gt "$(printf '%(%s)T' -1)" ] 2>/dev/null
     }
 
-    # stop_together: waits for the second in which all combined nodes stop. A broker that stops after the rest of its quorum would
-    # wait five minutes for a controller, and kubelets start their hooks seconds apart.
+    # stop_together [SECOND]: sends SIGTERM to Kafka when that second or the planned one begins, at the latest in a minute. A combined node
+    # that loses its quorum before its shutdown is approved waits five minutes, so all must ask at once. Kubelets signal too unevenly.
     stop_together() {
-      local second
-      second=$(cat /etc/cpgen/live/stop-at 2>/dev/null)
-      while [ "$(printf '%(%s)T' -1)" -lt "$second" ] 2>/dev/null && ((SECONDS < 60)); do sleep 0.1; done
+      local command milliseconds second=${1:-$(cat /etc/cpgen/live/stop-at 2>/dev/null)}
+      [[ $second =~ ^[0-9]+$ ]] || return 0
+      command=$(tr '\0' ' ' </proc/1/cmdline)
+      milliseconds=$((second * 1000 - $(date +%s%3N)))
+      ((milliseconds > 0)) || return 0
+      sleep "$((milliseconds < 60000 ? milliseconds : 60000))e-3"
+      [[ $command != *" kafka.Kafka "* ]] || kill -TERM 1
+    }
+
+    # resolves NAME: whether DNS knows the name. Opening a UDP socket sends nothing there.
+    resolves() {
+      timeout 2 bash -c ': >"/dev/udp/$1/9"' - "$1" 2>/dev/null
+    }
+
+    # has_dns: whether DNS answers. Without it, every peer seems to be gone.
+    has_dns() {
+      resolves kubernetes.default.svc
     }
 
     # is_alone FILE...: whether all other servers in these lists are gone, as when the namespace is deleted.
     is_alone() {
       local peer
+      has_dns || return 1
       while read -r peer; do
         [[ $peer == "$HOSTNAME".* ]] || ! is_open "${peer%:*}" "${peer##*:}" || return 1
       done < <(cat "$@" 2>/dev/null)
+      has_dns
+    }
+
+    # is_removed: whether the headless Services of all nodes are deleted. They stay while pods restart. Unlike the names of pods, theirs
+    # are rarely in a cache.
+    is_removed() {
+      local service services
+      services=$(cat /etc/cpgen/live/{members,brokers} 2>/dev/null | cut -d : -f 1 | cut -s -d . -f 2- | sort -u)
+      [ -n "$services" ] || return 1
+      for service in $services; do
+        ! resolves "$service" || return 1
+      done
+      has_dns
+    }
+
+    # has_brokers COUNT: whether the controller in this pod knows a leader, and more than COUNT brokers that have not shut down.
+    has_brokers() {
+      local leader count
+      [[ -n ${CPGEN_JOLOKIA_PORT:-} && ! -e /tmp/without-jolokia ]] &&
+        leader=$(value 127.0.0.1 kafka.server:type=raft-metrics current-leader) &&
+        count=$(value 127.0.0.1 kafka.controller:type=KafkaController,name=ActiveBrokerCount) &&
+        ((leader >= 0 && count > $1))
+    }
+
+    # await_services: gives a tool that removes the platform five seconds to delete the Services too.
+    await_services() {
+      while ((SECONDS < 5)) && [[ ! -e /tmp/stop && ! -e /tmp/turn ]]; do sleep 1; done
     }

@@ -64,13 +64,20 @@ data:
         ((leader >= 0 && theirs >= own))
     }
 
-    # hold PORT CHECK: waits until the quorum can do without this member. One whose PORT is closed does not wait.
+    # hold PORT CHECK [OTHER]: waits until the quorum can do without this member, and OTHER prints no reason to wait. One whose PORT is
+    # closed does not wait.
     hold() {
-      local limit
+      local limit held
       is_open 127.0.0.1 "$1" || { await_handler; return; }
       is_planned_stop && return 0
       read -r limit </etc/cpgen/live/hold-seconds
-      while [ "$SECONDS" -lt "$limit" ] && [ -n "$(absent_members "$2")" ] && ! is_alone /etc/cpgen/live/members; do
+      while [ "$SECONDS" -lt "$limit" ]; do
+        held=$("${3:-:}")
+        if [ -z "$held" ]; then
+          held=$(absent_members "$2")
+          [ -n "$held" ] && ! is_alone /etc/cpgen/live/members || return 0
+        fi
+        echo "$held" >/tmp/hold
         sleep 2
       done
     }
@@ -83,6 +90,7 @@ data:
     . /etc/cpgen/live/majority.sh
 
     hold 2181 is_serving
+    : >/tmp/hold
   stopping.sh: |
     # What the preStop hooks of brokers, controllers and ZooKeeper servers share.
 
@@ -108,18 +116,60 @@ data:
       [ "$(cat /etc/cpgen/live/stop-until 2>/dev/null)" -gt "$(printf '%(%s)T' -1)" ] 2>/dev/null
     }
 
-    # stop_together: waits for the second in which all combined nodes stop. A broker that stops after the rest of its quorum would
-    # wait five minutes for a controller, and kubelets start their hooks seconds apart.
+    # stop_together [SECOND]: sends SIGTERM to Kafka when that second or the planned one begins, at the latest in a minute. A combined node
+    # that loses its quorum before its shutdown is approved waits five minutes, so all must ask at once. Kubelets signal too unevenly.
     stop_together() {
-      local second
-      second=$(cat /etc/cpgen/live/stop-at 2>/dev/null)
-      while [ "$(printf '%(%s)T' -1)" -lt "$second" ] 2>/dev/null && ((SECONDS < 60)); do sleep 0.1; done
+      local command milliseconds second=${1:-$(cat /etc/cpgen/live/stop-at 2>/dev/null)}
+      [[ $second =~ ^[0-9]+$ ]] || return 0
+      command=$(tr '\0' ' ' </proc/1/cmdline)
+      milliseconds=$((second * 1000 - $(date +%s%3N)))
+      ((milliseconds > 0)) || return 0
+      sleep "$((milliseconds < 60000 ? milliseconds : 60000))e-3"
+      [[ $command != *" kafka.Kafka "* ]] || kill -TERM 1
+    }
+
+    # resolves NAME: whether DNS knows the name. Opening a UDP socket sends nothing there.
+    resolves() {
+      timeout 2 bash -c ': >"/dev/udp/$1/9"' - "$1" 2>/dev/null
+    }
+
+    # has_dns: whether DNS answers. Without it, every peer seems to be gone.
+    has_dns() {
+      resolves kubernetes.default.svc
     }
 
     # is_alone FILE...: whether all other servers in these lists are gone, as when the namespace is deleted.
     is_alone() {
       local peer
+      has_dns || return 1
       while read -r peer; do
         [[ $peer == "$HOSTNAME".* ]] || ! is_open "${peer%:*}" "${peer##*:}" || return 1
       done < <(cat "$@" 2>/dev/null)
+      has_dns
+    }
+
+    # is_removed: whether the headless Services of all nodes are deleted. They stay while pods restart. Unlike the names of pods, theirs
+    # are rarely in a cache.
+    is_removed() {
+      local service services
+      services=$(cat /etc/cpgen/live/{members,brokers} 2>/dev/null | cut -d : -f 1 | cut -s -d . -f 2- | sort -u)
+      [ -n "$services" ] || return 1
+      for service in $services; do
+        ! resolves "$service" || return 1
+      done
+      has_dns
+    }
+
+    # has_brokers COUNT: whether the controller in this pod knows a leader, and more than COUNT brokers that have not shut down.
+    has_brokers() {
+      local leader count
+      [[ -n ${CPGEN_JOLOKIA_PORT:-} && ! -e /tmp/without-jolokia ]] &&
+        leader=$(value 127.0.0.1 kafka.server:type=raft-metrics current-leader) &&
+        count=$(value 127.0.0.1 kafka.controller:type=KafkaController,name=ActiveBrokerCount) &&
+        ((leader >= 0 && count > $1))
+    }
+
+    # await_services: gives a tool that removes the platform five seconds to delete the Services too.
+    await_services() {
+      while ((SECONDS < 5)) && [[ ! -e /tmp/stop && ! -e /tmp/turn ]]; do sleep 1; done
     }
