@@ -11,6 +11,10 @@ use crate::manifest::json::text;
 /// No cause is longer. An exception can have a whole configuration in its message.
 const MOST_CHARACTERS: usize = 400;
 
+/// The cause of a broker in the state `PENDING_CONTROLLED_SHUTDOWN`.
+pub const AWAITS_CONTROLLER: &str =
+    "Kafka waits for a controller to approve its shutdown, and stops cleanly after five minutes without one";
+
 /// What is wrong with a pod.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Trouble {
@@ -75,8 +79,7 @@ pub fn of_pod(pod: &Value, evidence: &Evidence) -> Cause {
 
 fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
     if pod::is_stopping(pod) {
-        let hold = evidence.holds.get(pod::name(pod)).map(|hold| format!("it waits for other nodes: {hold}"));
-        return (Trouble::Stops, hold.unwrap_or("it waits until the other nodes can do without it".to_owned()));
+        return (Trouble::Stops, of_stop(pod, evidence.holds.get(pod::name(pod)).map(|hold| hold.trim())));
     }
     let is_unscheduled = |condition: &&Value| condition["type"] == "PodScheduled" && condition["status"] == "False";
     if let Some(condition) = items(&pod["status"], "conditions").find(is_unscheduled) {
@@ -117,6 +120,20 @@ fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
     let probe = probe.filter(|said| !said.is_empty() && !said.contains("refused")).map(str::to_owned);
     let complaint = || log.known().and_then(|log| log::latest_complaint(log));
     (Trouble::NotReady, probe.or_else(complaint).unwrap_or("it is starting".to_owned()))
+}
+
+/// `hold` is why the preStop hook waits. It is empty once the hook has ended.
+fn of_stop(pod: &Value, hold: Option<&str>) -> String {
+    let needs_controller = pod::component(pod) == "kafka" && !pod::uses_zookeeper(pod);
+    let is_node = pod::is_kafka_node(pod) || pod::component(pod) == "zookeeper";
+    match hold {
+        Some("") if needs_controller => {
+            "Kafka shuts down, which takes five minutes if no controller approves it".into()
+        }
+        Some(hold) if !hold.is_empty() => format!("it waits for other nodes: {hold}"),
+        None if is_node => "it waits for other nodes, or its server shuts down".into(),
+        _ => "its server shuts down".into(),
+    }
 }
 
 fn of_failure(pod: &Value, container: &Value, end: &Value, log: &Fact<String>, events: &[Value]) -> (Trouble, String) {

@@ -195,6 +195,17 @@ fn a_pod_that_runs_says_what_it_waits_for() {
     assert_eq!(site.first_problem(), "stopping: it waits for other nodes: orders-kafka-2: down");
 }
 
+#[test]
+fn a_broker_that_stops_says_when_it_waits_for_a_controller() {
+    let mut site = kafka();
+    site.fail("orders-kafka-1", json!({ "running": {} }), json!({}));
+    site.object("orders-kafka-1")["metadata"]["deletionTimestamp"] = json!("2026-01-01T00:00:00Z");
+    site.write("orders-kafka-1", "tmp/hold", "");
+    assert!(site.first_problem().starts_with("stopping: Kafka shuts down"), "{}", site.first_problem());
+    site.answers("orders-kafka-1").mbeans.insert("kafka.server:name=BrokerState,type=KafkaServer".into(), 6);
+    assert!(site.first_problem().starts_with("stopping: Kafka waits for a controller"), "{}", site.first_problem());
+}
+
 fn with_connect(more: &str) -> Site {
     Site::of(&format!("{KAFKA}connect: {{ replicas: 2 }}\n{more}"))
 }

@@ -16,6 +16,9 @@ use crate::observe::{Fact, Observation, advice, pod};
 /// The kind of a pod that only waits for others.
 pub const WAITING: &str = "waiting";
 
+/// The state of a broker that has asked the controller whether it may stop.
+const PENDING_SHUTDOWN: u64 = 6;
+
 /// A restart is worth a warning for so many seconds.
 const RECENT: i64 = 3600;
 
@@ -80,7 +83,11 @@ pub fn lacks_pods(object: &Value, pods: &[Value]) -> bool {
 }
 
 fn of_pod(observation: &Observation, pod: &Value) -> Problem {
-    let cause = cause::of_pod(pod, &observation.evidence);
+    let mut cause = cause::of_pod(pod, &observation.evidence);
+    let state = observation.reading(pod).and_then(|metrics| metrics.count(super::kafka::STATE));
+    if cause.trouble == Trouble::Stops && state == Some(PENDING_SHUTDOWN) && !pod::uses_zookeeper(pod) {
+        cause::AWAITS_CONTROLLER.clone_into(&mut cause.text);
+    }
     let (kind, text, fix) = match cause.trouble {
         Trouble::Unschedulable => ("unschedulable", "cannot be scheduled", ""),
         Trouble::CannotStart => ("cannot-start", "cannot start", ""),
