@@ -295,3 +295,27 @@ fn a_runner_fails_by_its_own_error_and_not_by_a_job_that_it_quotes() {
     site.write("orders-runner-a", "log", "    FAILED: timed out\n    Complete.\nerror: risk[metadata]: no way back\n");
     assert_eq!(site.first_problem(), "runner-failed: risk[metadata]: no way back (exit code 1)");
 }
+
+#[test]
+fn a_runner_that_cannot_start_has_the_command_that_frees_the_sync() {
+    let mut site = kafka();
+    let labels = json!({ "cpgen.dev/platform": "orders", "app.kubernetes.io/name": "runner", "app.kubernetes.io/part-of": "confluent-platform", "job-name": "orders-runner" });
+    let mut runner = job("orders-runner", 1, "Suspended");
+    runner["metadata"]["labels"] = labels.clone();
+    runner["metadata"]["annotations"] = json!({ "argocd.argoproj.io/hook": "PreSync", "argocd.argoproj.io/tracking-id": "kafka-prod:batch/Job:streaming/orders-runner" });
+    let waiting = json!({ "reason": "ImagePullBackOff", "message": "Back-off pulling image" });
+    let pod = json!({
+        "kind": "Pod",
+        "metadata": { "name": "orders-runner-a", "namespace": "streaming", "labels": labels },
+        "spec": { "restartPolicy": "Never", "containers": [{ "name": "runner" }] },
+        "status": { "phase": "Pending", "containerStatuses": [{ "name": "runner", "state": { "waiting": waiting } }] },
+    });
+    site.objects.extend([runner, pod]);
+    assert_eq!(site.first_problem(), "job-stuck: ImagePullBackOff: Back-off pulling image");
+    assert_eq!(site.json(1)["problems"][0]["next"], "argocd app terminate-op kafka-prod");
+
+    site.objects.pop();
+    site.object("orders-runner")["status"]["conditions"] = json!([{ "type": "Failed", "status": "True", "reason": "DeadlineExceeded", "message": "Job was active longer than specified deadline" }]);
+    assert!(site.first_problem().starts_with("runner-failed: its pod has not started in time"));
+    assert!(site.screen(1).contains("gitops.runner.image"));
+}

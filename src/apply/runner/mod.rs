@@ -10,6 +10,7 @@
 //! - It takes a risk only if the values accept that risk for this change.
 
 mod course;
+mod deadline;
 mod objects;
 mod parcel;
 mod signal;
@@ -196,6 +197,7 @@ impl Runner<'_> {
         let observation = session.look(&commit.objects)?;
         let Some(course) = session.course(commit, &observation)? else { return Ok(()) };
         if tool == Tool::ArgoCd {
+            deadline::lift(self.signal.kubectl, self.signal.namespace, self.signal.platform, self.signal.id)?;
             self.signal.begin()?;
         }
         let inventory = Inventory::new(&observation, &session.terms, &commit.objects);

@@ -94,7 +94,12 @@ fn job(runner: &ResolvedRunner, platform: &str, id: &str) -> Value {
         // It has stopped with a reason, and another try would end the same way.
         { "action": "FailJob", "onExitCodes": { "containerName": RUNNER, "operator": "In", "values": [1, 2] } },
     ]);
-    json!({ "spec": { "backoffLimit": RETRIES, "podFailurePolicy": { "rules": rules }, "template": pod } })
+    json!({ "spec": {
+        "activeDeadlineSeconds": super::deadline::of_start(runner.tool),
+        "backoffLimit": RETRIES,
+        "podFailurePolicy": { "rules": rules },
+        "template": pod,
+    } })
 }
 
 /// Returns the rights that any plan for these objects needs, also one that removes a kind.

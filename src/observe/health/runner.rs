@@ -1,20 +1,32 @@
-//! Why the GitOps runner has failed.
+//! Why the GitOps runner has failed, or does not start.
+
+use kube_verdict::pod::items;
+use kube_verdict::source::shell_word;
+use serde_json::Value;
 
 use super::{Findings, Problem};
 use crate::manifest::is_runner;
-use crate::observe::{Observation, pod};
+use crate::observe::owner::{self, Tool};
+use crate::observe::{Observation, pod, rollout};
 
 /// The annotations in which a runner under Argo CD leaves why it has failed, and the end of its log.
 pub const REASON: &str = "cpgen.dev/reason";
 pub const LOG: &str = "cpgen.dev/log";
 
+const LATE: &str = "its pod has not started in time, or another run has kept the lock";
 const AGAIN: &str = "Merge a correction, an acceptance or a revert. To try the same commit again,";
+const START: &str = "Correct `gitops.runner.image`, or the placement and resources of `provisioning`, and merge that.";
 
 /// Rewrites the problems about the Jobs of the runner, which `cpgen apply` does not run again.
 pub fn explain(observation: &Observation, findings: &mut Findings) {
     let namespace = &observation.namespace;
     let jobs = || observation.objects.iter().filter(|object| is_runner(object));
     let is_of_runner = |problem: &Problem| jobs().any(|job| problem.subjects.iter().any(|name| name == pod::name(job)));
+    for problem in &mut findings.problems {
+        if let Some(job) = jobs().find(|job| problem.subjects.iter().any(|name| name == pod::name(job))) {
+            explain_start(observation, job, problem);
+        }
+    }
     let is_failure = |problem: &Problem| problem.kind == "job-failed" && is_of_runner(problem);
     let failure = findings.problems.iter().position(is_failure).map(|position| findings.problems.remove(position));
     let kept = jobs().find_map(|job| Some((pod::name(job), job["metadata"]["annotations"][REASON].as_str()?)));
@@ -29,7 +41,10 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
         }
         (None, Some(failure)) => problem(&failure.subjects.concat())
             .cause(&failure.cause)
-            .fix(&format!("{AGAIN} delete this Job, and let the tool sync."))
+            .fix(&match failure.cause == LATE {
+                true => START.to_owned(),
+                false => format!("{AGAIN} delete this Job, and let the tool sync."),
+            })
             .next(failure.next),
         (None, None) => return,
     };
@@ -37,4 +52,29 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
     findings.problem(problem);
     // Its advice is a command, which the tool would undo.
     findings.warnings.retain(|warning| warning.kind != "unfinished-plan");
+}
+
+/// Says what helps if the pod of a runner's Job does not start, or has not started before the deadline.
+fn explain_start(observation: &Observation, job: &Value, problem: &mut Problem) {
+    let is_late = items(&job["status"], "conditions").any(|condition| condition["reason"] == "DeadlineExceeded");
+    if problem.kind == "job-failed" && is_late {
+        LATE.clone_into(&mut problem.cause);
+    }
+    let pods = rollout::pods_of(job, &observation.pods);
+    let cannot_start = pods.is_empty() || pods.iter().any(|pod| pod["status"]["phase"] == "Pending");
+    if problem.kind != "job-stuck" || !cannot_start {
+        return;
+    }
+    "the runner cannot start, and holds the sync back".clone_into(&mut problem.text);
+    START.clone_into(&mut problem.fix);
+    if job["metadata"]["annotations"]["argocd.argoproj.io/hook"].is_string() {
+        let application = owner::of(&observation.objects).into_iter().find(|owner| owner.tool == Tool::ArgoCd);
+        problem.fix.push_str(" Then end this sync, which Argo CD would wait for.");
+        problem.next = format!(
+            "argocd app terminate-op {}",
+            application.map_or("APPLICATION".into(), |owner| shell_word(owner.name))
+        );
+    } else {
+        problem.next = format!("kubectl describe -n {} job {}", observation.namespace, pod::name(job));
+    }
 }
