@@ -2,6 +2,7 @@
 //! `applying::` of the proofs have a real API server.
 
 mod carried;
+mod deadline;
 mod histories;
 mod lab;
 mod operating;

@@ -1,6 +1,7 @@
 //! The section `gitops`, and the pod of the runner.
 
 use indexmap::IndexMap;
+use kube_verdict::source::Findings;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -51,9 +52,23 @@ pub(crate) struct ResolvedRunner {
 /// The `app.kubernetes.io/name` of the objects of the runner.
 pub(crate) const RUNNER: &str = "runner";
 
-pub(super) fn resolve(context: &Context) -> Option<ResolvedRunner> {
+/// Returns the version of cpgen in a reference such as `cpgen:0.3.0-runner`. Other images may have numbers of their own.
+fn version_of(image: &str) -> Option<&str> {
+    let (name, tag) = image.split('@').next()?.rsplit('/').next()?.split_once(':')?;
+    let version = tag.strip_suffix("-runner").or((name == "cpgen").then_some(tag))?.trim_start_matches('v');
+    let is_version = version.split('.').count() == 3 && version.split('.').all(|part| part.parse::<u32>().is_ok());
+    is_version.then_some(version)
+}
+
+pub(super) fn resolve(context: &Context, findings: &mut Findings) -> Option<ResolvedRunner> {
     let values = context.values;
     let (runner, workload) = (values.gitops.runner.as_ref()?, values.provisioning.workload());
+    let own = env!("CARGO_PKG_VERSION");
+    if let Some(other) = version_of(&runner.image.0).filter(|version| *version != own) {
+        let sentence = format!("the tag names cpgen {other}, and a runner carries out stages only for its own version");
+        let fix = "use the image of the version that `cpgen --version` prints";
+        context.warning(findings, "runner-version", &["gitops", "runner", "image"], sentence, fix);
+    }
     let mut labels = platform_labels(context);
     labels.insert("app.kubernetes.io/name".into(), RUNNER.into());
     let mut pod_labels = workload.pod_labels.clone();

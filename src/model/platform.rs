@@ -168,6 +168,7 @@ pub(crate) fn resolve_planned(
     let monitoring = monitoring::resolve(&context, &instances, findings);
     let certificates = security::certificates(&context, &instances, findings);
     let bindings = binding::resolve(&context, &instances, findings);
+    let runner = gitops::resolve(&context, findings);
     if findings.has_errors() {
         accept(findings);
     }
@@ -186,7 +187,7 @@ pub(crate) fn resolve_planned(
         cert_manager: security::cert_manager(&context, &certificates),
         certificates,
         bindings,
-        runner: gitops::resolve(&context),
+        runner,
         cluster: context.facts.cluster,
         instances,
         monitoring,
