@@ -15,5 +15,6 @@ spec:
     namespace: kafka-prod
   syncPolicy:
     automated: { prune: true }
+    syncOptions: [CreateNamespace=true]
     # Without `refresh`, a correction or a revert waits until all retries of the failed commit have failed.
     retry: { limit: 10, refresh: true, backoff: { duration: 15s, factor: 2, maxDuration: 3m } }
