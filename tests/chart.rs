@@ -119,6 +119,14 @@ fn the_hook_refuses_what_the_planner_stages() {
 }
 
 #[test]
+fn the_hook_names_no_property_that_follows_from_the_version() {
+    let [old, new] =
+        ["7.9.2", "8.3.0"].map(|version| index(&format!("platform: {{ version: {version}, metadata: kraft }}")));
+    let run = roll_back(&old, new["staged"]["lines"].as_str());
+    assert!(run.stdout.contains("version") && !run.stdout.contains(".config"), "{}", run.stdout);
+}
+
+#[test]
 fn the_hook_refuses_a_platform_that_it_cannot_read() {
     let run = roll_back(&index("{}"), None);
     assert!(run.code == 1 && run.stdout.contains("does not say which settings run"), "{}", run.stdout);

@@ -38,12 +38,19 @@
 {{- end }}
 {{- $wanted := printf "\n%s" $index.staged.lines }}
 {{- $changed := list }}
+{{- $derived := list }}
 {{- range splitList "\n" $running | compact }}
 {{-   $subject := regexReplaceAll "=[^=]*$" . "" }}
 {{-   if and (not (contains (printf "\n%s\n" .) $wanted)) (or (contains (printf "\n%s=" $subject) $wanted) (hasPrefix "kafka.listeners." $subject)) }}
-{{-     $changed = append $changed $subject }}
+{{-     if hasSuffix ".config" $subject }}
+{{-       $derived = append $derived $subject }}
+{{-     else }}
+{{-       $changed = append $changed $subject }}
+{{-     end }}
 {{-   end }}
 {{- end }}
+{{- /* Properties follow from other settings too, so they are named only if nothing else is. */}}
+{{- $changed = $changed | default $derived }}
 {{- if $changed }}
 {{-   fail (printf "this change may need stages, because it changes %s. %s" (join ", " $changed) $way) }}
 {{- end }}
@@ -56,5 +63,5 @@
 {{- end }}
 {{- if and $cluster $index.rollbackHook }}
 ---
-{{ toYaml $index.rollbackHook }}
+{{ toYaml $index.rollbackHook | replace "@NAMESPACE@" .Release.Namespace | replace "@RELEASE@" .Release.Name }}
 {{- end }}

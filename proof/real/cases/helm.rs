@@ -31,7 +31,7 @@ pub const CASES: &[Case] = &[
 const BESIDE_HELM: [&str; 4] = ["--accept", "other-owner", "--field-manager", "helm"];
 
 /// The release `kafka` in one namespace.
-struct Release<'c> {
+pub struct Release<'c> {
     cluster: &'c Cluster,
     namespace: String,
     /// It has the folder `chart`.
@@ -39,7 +39,7 @@ struct Release<'c> {
 }
 
 impl Release<'_> {
-    fn of<'c>(cluster: &'c Cluster, platform: &Platform) -> Result<Release<'c>> {
+    pub fn of<'c>(cluster: &'c Cluster, platform: &Platform) -> Result<Release<'c>> {
         platform.make_namespace(cluster)?;
         let folder = cluster.folder().join(&platform.namespace);
         fs::create_dir_all(&folder)?;
@@ -47,7 +47,7 @@ impl Release<'_> {
     }
 
     /// Writes the chart, and returns the size that cpgen expects of the release.
-    fn render(&self, platform: &Platform) -> Result<usize> {
+    pub fn render(&self, platform: &Platform) -> Result<usize> {
         let mut cpgen = Command::new(env!("CARGO_BIN_EXE_cpgen"));
         let said =
             pipe(cpgen.args(["render", "--chart", "chart"]).args(platform.arguments()).current_dir(&self.folder), "")?;
@@ -56,7 +56,7 @@ impl Release<'_> {
     }
 
     /// Runs Helm, and checks its exit code and some texts of its messages.
-    fn helm(&self, arguments: &str, code: i32, texts: &[&str]) -> Result<()> {
+    pub fn helm(&self, arguments: &str, code: i32, texts: &[&str]) -> Result<()> {
         let begin = Instant::now();
         let mut helm = self.cluster.command(&crate::helm::program()?.to_string_lossy())?;
         let said = pipe(helm.args(arguments.split(' ')).args(["-n", &self.namespace]).current_dir(&self.folder), "")?;
@@ -137,6 +137,17 @@ fn refusals(stand: &mut Stand) -> Result<String> {
             None => release.helm("upgrade kafka chart --dry-run=server", 0, &[])?,
         }
     }
+    let hooks = pipe(
+        cluster.command(&crate::helm::program()?.to_string_lossy())?.args([
+            "get",
+            "hooks",
+            "kafka",
+            "-n",
+            "helm-refusals",
+        ]),
+        "",
+    )?;
+    ensure!(hooks.text.contains("--namespace helm-refusals --selector owner=helm,name=kafka,"), "{}", hooks.text);
     render("name: other")?;
     release.helm("upgrade kafka chart", 1, &["this release has the platform cp"])?;
     render("gitops: { runner: { tool: argocd, image: cpgen:1 } }")?;
@@ -203,7 +214,8 @@ fn day_two(stand: &mut Stand) -> Result<String> {
     release.render(&first.changed(&json!({ "kafka": { "listeners": { "second": { "port": 9099 } } } })))?;
     release.helm("upgrade kafka chart --wait", 0, &[])?;
     // The rollback would take a listener from its clients. The user gives up, and then goes back after all.
-    let refused = ["This rollback may need stages", "kafka.listeners.second", &BESIDE_HELM.join(" ")];
+    let give_up = "--namespace helmed --selector owner=helm,name=kafka,";
+    let refused = ["This rollback may need stages", "kafka.listeners.second", &BESIDE_HELM.join(" "), give_up];
     release.helm("rollback kafka 1", 1, &refused)?;
     release.helm("upgrade kafka chart", 1, &["is in progress"])?;
     cluster.ask(&["delete", "secret", "-n", "helmed", "-l", "owner=helm,name=kafka,status=pending-rollback"])?;
