@@ -1,17 +1,20 @@
 //! Commits change a platform under Argo CD and Flux, while a producer writes with `acks=all`.
 
 use std::fs;
+use std::time::Instant;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::nodes::one_controller;
 use super::planning::{PATIENT, TOPIC, intact};
+use super::removing::seconds_to_stop;
 use super::{Case, Shape, Shared, When};
 use crate::real::build::{self, Line};
 use crate::real::client::Client;
 use crate::real::cluster::Cluster;
 use crate::real::cluster::api::{has, name};
+use crate::real::cluster::dns::Caching;
 use crate::real::cluster::process::pipe;
 use crate::real::gitops::argocd::ArgoCd;
 use crate::real::gitops::flux::Flux;
@@ -24,8 +27,13 @@ const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case
 }
 
 /// These cases run on real nodes.
-pub const CASES: &[Case] =
-    &[case("gitops::argocd", argocd), case("gitops::flux", flux), case("gitops::folders", folders)];
+pub const CASES: &[Case] = &[
+    case("gitops::argocd", argocd),
+    case("gitops::flux", flux),
+    case("gitops::folders", folders),
+    case("gitops::risks", risks),
+    case("gitops::start_and_end", start_and_end),
+];
 
 const RUNNER_IMAGE: &str = "cpgen.test/cpgen:runner";
 const RUNNER_PODS: &str = "app.kubernetes.io/name=runner";
@@ -40,6 +48,10 @@ struct Site<'a> {
 
 impl Site<'_> {
     fn new<'a>(stand: &'a mut Stand, runner: Option<&str>) -> Result<Site<'a>> {
+        Site::with(stand, runner, &json!({}))
+    }
+
+    fn with<'a>(stand: &'a mut Stand, runner: Option<&str>, values: &Value) -> Result<Site<'a>> {
         stand.clear()?;
         // The finalizers of Argo CD would keep the namespace.
         stand.spend();
@@ -53,6 +65,7 @@ impl Site<'_> {
             "provisioning": { "placement": { "nodeSelector": { "kubernetes.io/hostname": node.name } } },
             "gitops": { "runner": runner.map(|tool| json!({ "tool": tool, "image": RUNNER_IMAGE })) },
         }));
+        let old = old.changed(values);
         if runner.is_some() {
             node.import(&build::runner_image(RUNNER_IMAGE, &cluster.folder().join("runner-image"))?)?;
         }
@@ -224,4 +237,59 @@ fn folders(stand: &mut Stand) -> Result<String> {
     site.nodes(4, "8.3.0").context("the Job has not waited for the rollout")?;
     argocd.reports(repository, Verdict::Synced)?;
     Ok(intact(&client, TOPIC, vec![producer])?.1)
+}
+
+/// The runner stops at a risk of a change without stages, and a key that accepts nothing does not turn it off.
+fn risks(stand: &mut Stand) -> Result<String> {
+    let site = Site::with(stand, Some("argocd"), &json!({ "kafka": { "replicas": 1 } }))?;
+    let (argocd, repository) = (ArgoCd::start(site.cluster, "argocd-runner.yaml")?, &site.repository);
+    argocd.reports(repository, Verdict::Synced)?;
+    let client = Client::outside(site.cluster, &site.old, Line::V8)?;
+    let written = client.produce(TOPIC, Some(1000), None, PATIENT)?.finish()?.values;
+
+    let absent = site.old.changed(&json!({ "topics": { TOPIC: { "state": "absent" } } }));
+    repository.commit("Delete the topic", &absent)?;
+    let (reason, _) = site.failure(&argocd)?;
+    in_order(&reason, &["risk[topic-removed]", "`accept: { "])?;
+    ensure!(written.len() == 1000 && client.missing(TOPIC, &written)? == 0, "records are gone without an acceptance");
+    let accepted = absent.changed(&serde_yaml::from_str(reason.rsplit('`').nth(1).context("the reason has no key")?)?);
+    repository.commit("Accept that", &accepted)?;
+    argocd.reports(repository, Verdict::Synced)?;
+    ensure!(client.tool("kafka-topics", &["--list"])?.lines().all(|topic| topic != TOPIC), "the topic is still there");
+
+    site.cluster.ask(&["patch", "storageclass", "fast", "-p", r#"{"allowVolumeExpansion": true}"#])?;
+    let grown =
+        json!({ "kafka": { "storage": { "disk0": { "size": "11Gi" } } }, "accept": { "unstaged-00000000": "x" } });
+    repository.commit("Grow the disk, with a false key", &accepted.changed(&grown))?;
+    // Only the runner patches PVCs. Without a CSI driver they never grow, so the case ends here.
+    let path = format!("/api/v1/namespaces/{NAMESPACE}/persistentvolumeclaims/disk0-orders-kafka-0");
+    argocd.until(repository, "the runner to ask for a larger PVC", &mut |_| {
+        let claim = site.cluster.api.get(&path)?;
+        ensure!(claim["spec"]["resources"]["requests"]["storage"] == "11Gi", "its log:\n{}", site.logs(RUNNER_PODS)?);
+        Ok(())
+    })?;
+    Ok("1,000 records stayed until the key was merged; a false key left the runner on".to_owned())
+}
+
+/// A runner without an image gives way to its correction, and the deleted Application stops in time.
+fn start_and_end(stand: &mut Stand) -> Result<String> {
+    stand.cluster.cache_names(Caching::Usual)?;
+    let site = Site::with(stand, Some("argocd"), &json!({ "kafka": { "replicas": 1 } }))?;
+    let (cluster, repository) = (site.cluster, &site.repository);
+    let argocd = ArgoCd::start(cluster, "argocd-runner.yaml")?;
+    argocd.reports(repository, Verdict::Synced)?;
+
+    let mistyped = json!({ "gitops": { "runner": { "image": "cpgen.test/cpgen:runer" } }, "topics": { "second": {} } });
+    repository.commit("Mistype the image", &site.old.changed(&mistyped))?;
+    argocd.until(repository, "the advice of cpgen status", &mut |_| {
+        let status = pipe(cluster.command("cpgen")?.args(["status", "orders", "-n", NAMESPACE, "-o", "json"]), "")?;
+        in_order(&status.text, &["the runner cannot start", "argocd app terminate-op kafka-prod"])
+    })?;
+    let begin = Instant::now();
+    repository.commit("Correct the image", &site.old.changed(&json!({ "topics": { "second": {} } })))?;
+    argocd.reports(repository, Verdict::Synced)?;
+    let corrected = begin.elapsed().as_secs();
+
+    let stopped = seconds_to_stop(cluster, &site.old, || argocd.delete())?;
+    Ok(format!("the correction was synced after {corrected} s; the deleted Application stopped in {stopped} s"))
 }

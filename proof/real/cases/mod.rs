@@ -5,6 +5,7 @@ mod alerting;
 mod applications;
 mod applying;
 mod applying_model;
+mod approval;
 mod backup;
 mod bitnami;
 mod booting;
@@ -26,6 +27,7 @@ mod operating;
 mod planning;
 mod provisioning;
 mod quorum;
+mod removing;
 mod rolling;
 mod scaling;
 mod scheduling;
@@ -146,6 +148,8 @@ pub const CASES: &[&[Case]] = &[
     nodes::CASES,
     essentials::CASES,
     operating::CASES,
+    approval::CASES,
+    removing::CASES,
     planning::CASES,
     gitops::CASES,
     scaling::CASES,
@@ -212,7 +216,7 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     if chosen.iter().any(|(case, _)| case.name.starts_with("backup::") || case.name == "essentials::restore") {
         build::go::source_of("snapshots")?;
     }
-    if chosen.iter().any(|(case, _)| ["gitops::argocd", "gitops::folders"].contains(&case.name)) {
+    if chosen.iter().any(|(case, _)| case.name.starts_with("gitops::") && case.name != "gitops::flux") {
         crate::real::gitops::argocd::programs()?;
     }
     if chosen.iter().any(|(case, _)| ["gitops::flux", "strict::cert_manager"].contains(&case.name)) {
@@ -222,7 +226,7 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     if chosen.iter().any(|(case, _)| case.name.starts_with("tiering::")) {
         tiering::STORAGE.download()?;
     }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("helm::")) {
+    if chosen.iter().any(|(case, _)| case.name.starts_with("helm::") || case.name.starts_with("removing::")) {
         crate::helm::program()?;
     }
     Ok(())

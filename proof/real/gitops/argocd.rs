@@ -71,6 +71,13 @@ impl<'a> ArgoCd<'a> {
         Ok(ArgoCd { cluster, _processes, _home: home })
     }
 
+    /// Deletes the Application with its objects, as `argocd app delete` does.
+    pub fn delete(&self) -> Result<()> {
+        let finalizers = json!({ "metadata": { "finalizers": ["resources-finalizer.argocd.argoproj.io"] } });
+        self.cluster.api.patch(APPLICATION, &finalizers)?;
+        self.cluster.ask(&["delete", "application", "kafka-prod", "-n", "argocd", "--wait=false"]).map(drop)
+    }
+
     /// Points the Application at another folder.
     pub fn follow(&self, path: &str) -> Result<()> {
         self.cluster.api.patch(APPLICATION, &json!({ "spec": { "source": { "path": path } } }))
