@@ -11,7 +11,7 @@ use crate::manifest::json::text;
 /// No cause is longer. An exception can have a whole configuration in its message.
 const MOST_CHARACTERS: usize = 400;
 
-/// The cause of a broker in the state `PENDING_CONTROLLED_SHUTDOWN`.
+/// The cause of a broker that [needs approval](needs_approval) while no controller leads.
 pub const AWAITS_CONTROLLER: &str =
     "Kafka waits for a controller to approve its shutdown, and stops cleanly after five minutes without one";
 
@@ -79,7 +79,7 @@ pub fn of_pod(pod: &Value, evidence: &Evidence) -> Cause {
 
 fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
     if pod::is_stopping(pod) {
-        return (Trouble::Stops, of_stop(pod, evidence.holds.get(pod::name(pod)).map(|hold| hold.trim())));
+        return (Trouble::Stops, of_stop(pod, evidence));
     }
     let is_unscheduled = |condition: &&Value| condition["type"] == "PodScheduled" && condition["status"] == "False";
     if let Some(condition) = items(&pod["status"], "conditions").find(is_unscheduled) {
@@ -122,14 +122,25 @@ fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
     (Trouble::NotReady, probe.or_else(complaint).unwrap_or("it is starting".to_owned()))
 }
 
-/// `hold` is why the preStop hook waits. It is empty once the hook has ended.
-fn of_stop(pod: &Value, hold: Option<&str>) -> String {
-    let needs_controller = pod::component(pod) == "kafka" && !pod::uses_zookeeper(pod);
+/// Returns why the preStop hook waits. It is empty once the hook has ended.
+fn hold<'e>(pod: &Value, evidence: &'e Evidence) -> Option<&'e str> {
+    evidence.holds.get(pod::name(pod)).map(|hold| hold.trim())
+}
+
+/// True for a broker whose hook has ended, and whose shutdown a controller must approve.
+pub fn needs_approval(pod: &Value, evidence: &Evidence) -> bool {
+    pod::is_stopping(pod)
+        && pod::component(pod) == "kafka"
+        && !pod::uses_zookeeper(pod)
+        && hold(pod, evidence) == Some("")
+}
+
+fn of_stop(pod: &Value, evidence: &Evidence) -> String {
+    if needs_approval(pod, evidence) {
+        return "Kafka shuts down, which takes five minutes if no controller approves it".into();
+    }
     let is_node = pod::is_kafka_node(pod) || pod::component(pod) == "zookeeper";
-    match hold {
-        Some("") if needs_controller => {
-            "Kafka shuts down, which takes five minutes if no controller approves it".into()
-        }
+    match hold(pod, evidence) {
         Some(hold) if !hold.is_empty() => format!("it waits for other nodes: {hold}"),
         None if is_node => "it waits for other nodes, or its server shuts down".into(),
         _ => "its server shuts down".into(),

@@ -202,8 +202,9 @@ fn a_broker_that_stops_says_when_it_waits_for_a_controller() {
     site.object("orders-kafka-1")["metadata"]["deletionTimestamp"] = json!("2026-01-01T00:00:00Z");
     site.write("orders-kafka-1", "tmp/hold", "");
     assert!(site.first_problem().starts_with("stopping: Kafka shuts down"), "{}", site.first_problem());
-    site.answers("orders-kafka-1").mbeans.insert("kafka.server:name=BrokerState,type=KafkaServer".into(), 6);
-    assert!(site.first_problem().starts_with("stopping: Kafka waits for a controller"), "{}", site.first_problem());
+    site.controller("orders-kraft-0", "ActiveControllerCount", 0);
+    let problems = site.json(1)["problems"].to_string();
+    assert!(problems.contains("Kafka waits for a controller to approve"), "{problems}");
 }
 
 fn with_connect(more: &str) -> Site {

@@ -14,7 +14,7 @@ use crate::observe::{Fact, Observation, pod};
 
 pub(super) const LOG_SIZE: &str = "kafka_log_log_size";
 pub(super) const OFFLINE_DISKS: &str = "kafka_log_logmanager_offlinelogdirectorycount";
-pub(super) const STATE: &str = "kafka_server_kafkaserver_brokerstate";
+const STATE: &str = "kafka_server_kafkaserver_brokerstate";
 const LEADERS: &str = "kafka_server_replicamanager_leadercount";
 const CORDON: &str = "cordoned.log.dirs";
 

@@ -9,15 +9,13 @@ use serde_json::Value;
 use super::{Findings, Problem};
 use crate::manifest::json::text;
 use crate::observe::cause::{self, Trouble};
+use crate::observe::metrics::IS_ACTIVE;
 use crate::observe::read::POD;
 use crate::observe::rollout::{self, has, pods_of};
 use crate::observe::{Fact, Observation, advice, pod};
 
 /// The kind of a pod that only waits for others.
 pub const WAITING: &str = "waiting";
-
-/// The state of a broker that has asked the controller whether it may stop.
-const PENDING_SHUTDOWN: u64 = 6;
 
 /// A restart is worth a warning for so many seconds.
 const RECENT: i64 = 3600;
@@ -84,8 +82,9 @@ pub fn lacks_pods(object: &Value, pods: &[Value]) -> bool {
 
 fn of_pod(observation: &Observation, pod: &Value) -> Problem {
     let mut cause = cause::of_pod(pod, &observation.evidence);
-    let state = observation.reading(pod).and_then(|metrics| metrics.count(super::kafka::STATE));
-    if cause.trouble == Trouble::Stops && state == Some(PENDING_SHUTDOWN) && !pod::uses_zookeeper(pod) {
+    // Jolokia ends at SIGTERM, so the broker itself cannot say that it waits.
+    let leads = |node: &Value| observation.reading(node).and_then(|metrics| metrics.count(IS_ACTIVE)) == Some(1);
+    if cause::needs_approval(pod, &observation.evidence) && !observation.servers().any(leads) {
         cause::AWAITS_CONTROLLER.clone_into(&mut cause.text);
     }
     let (kind, text, fix) = match cause.trouble {
