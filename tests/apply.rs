@@ -2,12 +2,14 @@
 //! `applying::` of the proofs have a real API server.
 
 mod carried;
+mod deadline;
 mod downgrades;
 mod histories;
 mod interference;
 mod lab;
 mod operating;
 mod owners;
+mod partial;
 mod passwords;
 mod pruning;
 mod restarts;

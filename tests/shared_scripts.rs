@@ -29,7 +29,8 @@ fn presets_have_the_shared_scripts_once_and_kubectl_applies_them_first() {
     for profile in profiles() {
         assert_eq!(copies(&Objects::of_profile(&profile)).len(), 1, "{profile}");
         let files = fs::read_to_string(project(&format!("charts-out/{profile}/.cpgen-manifest"))).unwrap();
-        assert_eq!(files.lines().min(), Some("common/configmap-scripts.yaml"), "{profile}");
+        let first = files.lines().filter(|file| file.ends_with(".yaml")).min();
+        assert_eq!(first, Some("common/configmap-scripts.yaml"), "{profile}");
     }
 }
 
@@ -133,7 +134,8 @@ impl<'a> Running<'a> {
     fn moved(&self, text: &str) -> String {
         let paths =
             [("/etc/cpgen", "\0/etc"), ("/tmp/", "\0/tmp/"), ("/var/lib/", "\0/var/"), ("/usr/share/java", "\0/share")];
-        let marked = paths.iter().fold(text.replace("2181", &self.port), |text, (from, to)| text.replace(from, to));
+        let text = text.replace("2181", &self.port).replace("kubernetes.default.svc", "127.0.0.1");
+        let marked = paths.iter().fold(text, |text, (from, to)| text.replace(from, to));
         marked.replace('\0', &self.pod.0.0.display().to_string())
     }
 

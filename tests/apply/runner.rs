@@ -390,6 +390,7 @@ fn diff_and_the_runner_agree_on_random_values_and_acceptances() {
         }
         // `cpgen diff` cannot ask Kafka, so the runner cannot either.
         site.world = World::default();
+        site.world.metadata_level = Some(1);
         site.syncs("before", &[]);
         let diff = |new: &str| site.lab.folder.run(&["diff", "before.yaml", new, "--fail-on", "unstaged"]);
         // Each key is there, or is missing, or has a wrong checksum. Who accepts `unstaged` does without the runner.

@@ -9,6 +9,7 @@
 //! - A runner whose commit has been replaced changes nothing.
 //! - It takes a risk only if the values accept that risk for this change.
 
+mod deadline;
 mod input;
 mod objects;
 mod signal;
@@ -119,8 +120,14 @@ impl Runner<'_> {
         if !is_faithful {
             return Err(Error::Stopped(format!("this change needs stages, but {}", other_version())));
         }
-        let when_locked =
-            || self.config_map().and_then(|_| if tool == Tool::ArgoCd { self.signal.begin() } else { Ok(()) });
+        let when_locked = || {
+            self.config_map()?;
+            if tool == Tool::ArgoCd {
+                deadline::lift(self.signal.kubectl, self.signal.namespace, platform, self.signal.id)?;
+                self.signal.begin()?;
+            }
+            Ok(())
+        };
         // The runner of the commit before, or a user's `cpgen apply`, may still run.
         let begin = self.host.now();
         loop {

@@ -9,6 +9,7 @@ use serde_json::Value;
 use super::{Findings, Problem};
 use crate::manifest::json::text;
 use crate::observe::cause::{self, Trouble};
+use crate::observe::metrics::IS_ACTIVE;
 use crate::observe::read::POD;
 use crate::observe::rollout::{self, has, pods_of};
 use crate::observe::{Fact, Observation, advice, pod};
@@ -80,7 +81,12 @@ pub fn lacks_pods(object: &Value, pods: &[Value]) -> bool {
 }
 
 fn of_pod(observation: &Observation, pod: &Value) -> Problem {
-    let cause = cause::of_pod(pod, &observation.evidence);
+    let mut cause = cause::of_pod(pod, &observation.evidence);
+    // Jolokia ends at SIGTERM, so the broker itself cannot say that it waits.
+    let leads = |node: &Value| observation.reading(node).and_then(|metrics| metrics.count(IS_ACTIVE)) == Some(1);
+    if cause::needs_approval(pod, &observation.evidence) && !observation.servers().any(leads) {
+        cause::AWAITS_CONTROLLER.clone_into(&mut cause.text);
+    }
     let (kind, text, fix) = match cause.trouble {
         Trouble::Unschedulable => ("unschedulable", "cannot be scheduled", ""),
         Trouble::CannotStart => ("cannot-start", "cannot start", ""),
