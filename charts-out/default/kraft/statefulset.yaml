@@ -10,6 +10,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: "69bf73b4"
 spec:
   replicas: 3
   serviceName: cp-kraft-headless

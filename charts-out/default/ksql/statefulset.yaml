@@ -11,6 +11,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: "668ad102"
 spec:
   replicas: 1
   serviceName: cp-ksql-headless

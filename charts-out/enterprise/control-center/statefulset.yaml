@@ -11,6 +11,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "2.6.0"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: c0292d2d
 spec:
   replicas: 1
   serviceName: orders-control-center-headless

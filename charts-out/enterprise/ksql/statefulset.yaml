@@ -12,6 +12,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: "27f97e6b"
 spec:
   replicas: 2
   serviceName: orders-ksql-headless

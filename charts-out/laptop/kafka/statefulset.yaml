@@ -10,6 +10,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: d8907daa
 spec:
   replicas: 1
   serviceName: cp-kafka-headless

@@ -10,6 +10,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: e3e9d89d
 spec:
   replicas: 1
   serviceName: cp-kraft-headless

@@ -11,6 +11,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: ca6157dc
 spec:
   replicas: 3
   serviceName: orders-kafka-headless

@@ -122,6 +122,10 @@ data:
       <commands/>
       <allow>
         <mbean>
+          <name>kafka.cluster:type=Partition,name=AtMinIsr,topic=*,partition=*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.controller:type=KafkaController,name=*</name>
           <attribute mode="read">Value</attribute>
         </mbean>
@@ -150,6 +154,10 @@ data:
           <attribute mode="read">Value</attribute>
         </mbean>
         <mbean>
+          <name>kafka.server:type=MetadataLoader,name=CurrentMetadataVersion</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.server:type=ReplicaManager,name=*</name>
           <attribute mode="read">Value</attribute>
         </mbean>
@@ -167,4 +175,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "4077b0bd94c4c82a8a2c3c13e0fd439d"
+  checksum: "6c708fad60d84cb892d2f025b2878ddb"

@@ -11,6 +11,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: ca6157dc
 spec:
   replicas: 3
   serviceName: orders-kafka-headless
@@ -40,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4077b0bd94c4c82a8a2c3c13e0fd439d"
+        cpgen.dev/config-checksum: "6c708fad60d84cb892d2f025b2878ddb"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -150,6 +150,10 @@ data:
       <commands/>
       <allow>
         <mbean>
+          <name>kafka.cluster:type=Partition,name=AtMinIsr,topic=*,partition=*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.controller:type=KafkaController,name=*</name>
           <attribute mode="read">Value</attribute>
         </mbean>
@@ -178,6 +182,10 @@ data:
           <attribute mode="read">Value</attribute>
         </mbean>
         <mbean>
+          <name>kafka.server:type=MetadataLoader,name=CurrentMetadataVersion</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.server:type=ReplicaManager,name=*</name>
           <attribute mode="read">Value</attribute>
         </mbean>
@@ -195,4 +203,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "9c43fa7745dba9c109a681ba35ad711b"
+  checksum: "0de68c478166cb99d5e58c872b3d0e6c"

@@ -11,6 +11,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: "2dbeb251"
 spec:
   replicas: 3
   serviceName: orders-kraft-headless
@@ -40,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9c43fa7745dba9c109a681ba35ad711b"
+        cpgen.dev/config-checksum: "0de68c478166cb99d5e58c872b3d0e6c"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

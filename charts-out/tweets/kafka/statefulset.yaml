@@ -11,6 +11,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: "924ebdec"
 spec:
   replicas: 1
   serviceName: tweets-kafka-headless

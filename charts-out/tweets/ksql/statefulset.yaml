@@ -12,6 +12,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: e8a804fe
 spec:
   replicas: 1
   serviceName: tweets-ksql-headless

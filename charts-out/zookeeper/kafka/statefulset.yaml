@@ -11,6 +11,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: "428803de"
 spec:
   replicas: 3
   serviceName: orders-kafka-headless

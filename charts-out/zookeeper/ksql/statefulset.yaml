@@ -12,6 +12,8 @@ metadata:
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/size: a632c4ee
 spec:
   replicas: 2
   serviceName: orders-ksql-headless
