@@ -263,6 +263,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>stopping</id>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>stopping</classifier>
+              <includes><include>dev/cpgen/stopping/**</include></includes>
+              <archive>
+                <manifestEntries><Premain-Class>dev.cpgen.stopping.Agent</Premain-Class></manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
             <id>plugins</id>
             <goals><goal>jar</goal></goals>
             <configuration>

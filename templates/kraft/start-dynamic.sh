@@ -49,4 +49,5 @@ fi
 kafka-storage format --ignore-formatted "$member" --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
 export EXTRA_ARGS='-name kafkaServer'
 attach KAFKA
+[ ! -e "$live/stopping.jar" ] || KAFKA_OPTS+=" -javaagent:$live/stopping.jar=/tmp/all-stop"
 exec kafka-server-start "$properties"

@@ -96,6 +96,12 @@ const ANNOTATIONS: &[Entry] = &[
         "pods of brokers",
         "For `cpgen forward`: `LISTENER:LOCAL:PORT`, where `LOCAL` is the local port for ordinal 0.",
     ],
+    [
+        "cpgen.dev/size",
+        "StatefulSets",
+        "A checksum of replicas, claim templates and version, by which cpgen tells a half-applied sync from an overlay.",
+    ],
+    ["cpgen.dev/unused", "PVCs", "`cpgen apply` has removed the node of this PVC, so a reinstall may leave it out."],
     ["cpgen.dev/restored-from", "what a restore creates", "The uid of the VolumeSnapshot in the backup."],
     [
         "cpgen.dev/stop-at",

@@ -75,6 +75,7 @@ data:
     kafka-storage format --ignore-formatted --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
     export EXTRA_ARGS='-name kafkaServer'
     attach KAFKA
+    [ ! -e "$live/stopping.jar" ] || KAFKA_OPTS+=" -javaagent:$live/stopping.jar=/tmp/all-stop"
     exec kafka-server-start "$properties"
   functions.sh: |
     # Loads the shared file. Only pods of earlier releases lack it: the rest serves their probes, hooks and restarts.
@@ -132,4 +133,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "72a7dc7c02a0ca8e3e7da3a73b5bb962"
+  checksum: eec3edb39cb1457359c0e6c271ed5684

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "72a7dc7c02a0ca8e3e7da3a73b5bb962"
+        cpgen.dev/config-checksum: eec3edb39cb1457359c0e6c271ed5684
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

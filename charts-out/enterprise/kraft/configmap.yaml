@@ -107,6 +107,7 @@ data:
     kafka-storage format --ignore-formatted "$member" --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
     export EXTRA_ARGS='-name kafkaServer'
     attach KAFKA
+    [ ! -e "$live/stopping.jar" ] || KAFKA_OPTS+=" -javaagent:$live/stopping.jar=/tmp/all-stop"
     exec kafka-server-start "$properties"
   functions.sh: |
     # Loads the shared file. Only pods of earlier releases lack it: the rest serves their probes, hooks and restarts.
@@ -164,4 +165,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "0c45d0474e5e9685b358ca09bfac733b"
+  checksum: "98bd60d1a2d0074bb58d1ef723b4845b"

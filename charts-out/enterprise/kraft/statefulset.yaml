@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "0c45d0474e5e9685b358ca09bfac733b"
+        cpgen.dev/config-checksum: "98bd60d1a2d0074bb58d1ef723b4845b"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

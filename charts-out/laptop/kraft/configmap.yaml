@@ -86,6 +86,7 @@ data:
     kafka-storage format --ignore-formatted "$member" --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
     export EXTRA_ARGS='-name kafkaServer'
     attach KAFKA
+    [ ! -e "$live/stopping.jar" ] || KAFKA_OPTS+=" -javaagent:$live/stopping.jar=/tmp/all-stop"
     exec kafka-server-start "$properties"
   functions.sh: |
     # Loads the shared file. Only pods of earlier releases lack it: the rest serves their probes, hooks and restarts.
@@ -143,4 +144,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: f2d2893ca53fb0e6285b9bc11af0bbc9
+  checksum: "7dc90289c368af1ec898a6dd5fa3db56"

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: f2d2893ca53fb0e6285b9bc11af0bbc9
+        cpgen.dev/config-checksum: "7dc90289c368af1ec898a6dd5fa3db56"
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

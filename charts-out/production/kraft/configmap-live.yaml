@@ -145,9 +145,10 @@ data:
     }
 
     # stop_together [SECOND]: sends SIGTERM to Kafka when that second or the planned one begins, at the latest in a minute. A combined node
-    # that loses its quorum before its shutdown is approved waits five minutes, so all must ask at once. Kubelets signal too unevenly.
+    # needs its quorum to approve its shutdown, so all ask at once. If one is too slow, /tmp/all-stop lets stopping.jar end its wait.
     stop_together() {
       local command milliseconds second=${1:-$(cat /etc/cpgen/live/stop-at 2>/dev/null)}
+      : >/tmp/all-stop
       [[ $second =~ ^[0-9]+$ ]] || return 0
       command=$(tr '\0' ' ' </proc/1/cmdline)
       milliseconds=$((second * 1000 - $(date +%s%3N)))

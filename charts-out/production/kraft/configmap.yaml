@@ -87,6 +87,7 @@ data:
     kafka-storage format --ignore-formatted "$member" --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
     export EXTRA_ARGS='-name kafkaServer'
     attach KAFKA
+    [ ! -e "$live/stopping.jar" ] || KAFKA_OPTS+=" -javaagent:$live/stopping.jar=/tmp/all-stop"
     exec kafka-server-start "$properties"
   functions.sh: |
     # Loads the shared file. Only pods of earlier releases lack it: the rest serves their probes, hooks and restarts.
@@ -144,4 +145,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "9ab0af53fb76f41f6b40774c6442d15e"
+  checksum: f1b987278a61735ee2e33ca179d2b8de

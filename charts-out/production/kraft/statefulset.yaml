@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9ab0af53fb76f41f6b40774c6442d15e"
+        cpgen.dev/config-checksum: f1b987278a61735ee2e33ca179d2b8de
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

@@ -94,6 +94,7 @@ data:
     kafka-storage format --ignore-formatted "$member" --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
     export EXTRA_ARGS='-name kafkaServer'
     attach KAFKA
+    [ ! -e "$live/stopping.jar" ] || KAFKA_OPTS+=" -javaagent:$live/stopping.jar=/tmp/all-stop"
     exec kafka-server-start "$properties"
   functions.sh: |
     # Loads the shared file. Only pods of earlier releases lack it: the rest serves their probes, hooks and restarts.
@@ -203,4 +204,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "0de68c478166cb99d5e58c872b3d0e6c"
+  checksum: "855381a4b896e2e6b0a172dba9e5ece1"

@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "0de68c478166cb99d5e58c872b3d0e6c"
+        cpgen.dev/config-checksum: "855381a4b896e2e6b0a172dba9e5ece1"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

@@ -76,6 +76,7 @@ data:
     kafka-storage format --ignore-formatted --cluster-id "$CPGEN_CLUSTER_ID" --config "$properties"
     export EXTRA_ARGS='-name kafkaServer'
     attach KAFKA
+    [ ! -e "$live/stopping.jar" ] || KAFKA_OPTS+=" -javaagent:$live/stopping.jar=/tmp/all-stop"
     exec kafka-server-start "$properties"
   functions.sh: |
     # Loads the shared file. Only pods of earlier releases lack it: the rest serves their probes, hooks and restarts.
@@ -133,4 +134,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "6c5b00b2514265f28ee96c1a5654d8c2"
+  checksum: d1c8f8c6fa7bf6b8e6bfcb208244e106

@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "6c5b00b2514265f28ee96c1a5654d8c2"
+        cpgen.dev/config-checksum: d1c8f8c6fa7bf6b8e6bfcb208244e106
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false

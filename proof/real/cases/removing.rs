@@ -103,24 +103,23 @@ fn separate(stand: &mut Stand) -> Result<String> {
     Ok(format!("a broker waited for its controller; helm uninstall stopped all nodes in {seconds} s"))
 }
 
-/// Three combined nodes get their signal in the same second, under Helm and under cpgen. Whether all are approved before the quorum
-/// ends is a race of a tenth of a second, which three JVMs on one busy machine can lose. So that is measured, and not required.
+/// Three combined nodes stop under Helm and under cpgen. One that loses its quorum first does not wait five minutes.
 fn combined(stand: &mut Stand) -> Result<String> {
     let values = json!({ "kafka": { "roles": ["broker", "controller"], "rack": { "from": "none" } } });
     let (cluster, platform, release) = installed(stand, "removed-together", &values)?;
     Client::outside(cluster, &platform, Line::V8)?.make_topic(TOPIC, 6, 3)?;
     let together = |remove: &dyn Fn() -> Result<()>| {
-        let (seconds, logs) = stop(cluster, &platform, Duration::from_secs(450), remove)?;
-        let second =
-            |log: &String| Some(log.lines().find(|line| line.contains("SIGTERM"))?.split_once(',')?.0.to_owned());
-        let signals = Vec::from_iter(logs.iter().map(second));
-        ensure!(signals.iter().all(|signal| signal.is_some() && *signal == signals[0]), "signalled at {signals:?}");
-        Ok(format!("{seconds} s, {} of 3 approved", logs.iter().filter(|log| log.contains(APPROVED)).count()))
+        let (seconds, logs) = stop(cluster, &platform, Duration::from_secs(200), remove)?;
+        anyhow::Ok((seconds, logs.iter().filter(|log| log.contains(APPROVED)).count()))
     };
-    let by_helm = together(&|| release.helm("uninstall kafka", 0, &[]))?;
+    // The hooks of these two nodes do not wait, so the third loses its quorum.
+    let hurry = "for node in 0 1; do kubectl exec orders-kafka-$node -n removed-together -- touch /tmp/stop; done";
+    cluster.shell(cluster.folder(), hurry)?;
+    let (by_helm, approved) = together(&|| release.helm("uninstall kafka", 0, &[]))?;
+    ensure!(approved == 2, "{approved} shutdowns are approved");
     Applier::of(cluster, &platform, &[])?.ends(0, &[])?;
     let uninstall = Applier::command(cluster, "uninstall", &["orders", "-n", &platform.namespace, "--timeout", "8m"])?;
-    let by_cpgen = together(&|| Ok(()))?;
+    let (by_cpgen, approved) = together(&|| Ok(()))?;
     uninstall.ends(0, &[])?;
-    Ok(format!("helm uninstall: {by_helm}; cpgen uninstall: {by_cpgen}"))
+    Ok(format!("helm uninstall with a late node: {by_helm} s; cpgen uninstall: {by_cpgen} s, {approved} of 3 approved"))
 }

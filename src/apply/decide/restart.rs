@@ -69,7 +69,7 @@ fn losses(
     let manifest = |live: &Value| {
         let mut value = live.clone();
         if restarts(live) {
-            value["spec"]["template"]["metadata"]["annotations"]["cpgen.dev/restart"] = "now".into();
+            value["spec"]["template"]["metadata"]["annotations"]["restart"] = "now".into();
         }
         Object { template: format!("{}/", pod::component(live)), value }
     };

@@ -266,7 +266,18 @@ impl Waiter<'_> {
 
     /// Waits until no object has one of these UIDs.
     pub fn until_gone(&self, seen: &[Value]) -> Result<()> {
-        self.until(None, |turn| Ok(polled(still_there(self.session, seen)?.len(), turn)))
+        let Session { cluster, console, .. } = self.session;
+        self.until(None, |turn| {
+            let left = still_there(self.session, seen)?;
+            if turn.explains && left.iter().any(|object| object["kind"] == "Pod") {
+                let (done, total) = ((seen.len() - left.len()) as u64, seen.len() as u64);
+                let text = format!("{done} of {total} gone");
+                let why =
+                    format!("`cpgen status {} -n {}` says what they wait for", cluster.platform, cluster.namespace);
+                console.show("pods", &Rollout { done, total, text, is_complete: false, has_failed: false }, &why);
+            }
+            Ok(polled(left.len(), turn))
+        })
     }
 }
 

@@ -11,7 +11,7 @@ pub(crate) struct Jar {
     pub parts: &'static [&'static str],
 }
 
-const JARS: [Jar; 9] = [
+const JARS: [Jar; 10] = [
     Jar { folder: "connect", package: "mirror", parts: &[] },
     Jar { folder: "mirroring", package: "mirror", parts: &[] },
     Jar { folder: "monitoring", package: "monitor", parts: &[] },
@@ -21,6 +21,7 @@ const JARS: [Jar; 9] = [
     Jar { folder: "security", package: "tls", parts: &[] },
     Jar { folder: "shared", package: "", parts: &[] },
     Jar { folder: "startup", package: "startup", parts: &[] },
+    Jar { folder: "stopping", package: "stopping", parts: &[] },
 ];
 
 impl Jar {

@@ -16,6 +16,7 @@ use cpgen::cluster::{Kubectl, ObjectRef};
 use cpgen::commands::{Failure, Host};
 use serde_json::Value;
 
+#[allow(unused_imports, reason = "the proofs share this module, and do not interfere")]
 pub use interference::{Event, Moment};
 pub use kafka::Kafka;
 pub use server::Manager;

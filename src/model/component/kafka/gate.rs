@@ -36,6 +36,7 @@ pub fn add(context: &Context, pool: &Pool, instance: &mut Instance, live: &mut F
     instance.hold_before_stop(live);
     if let Some(controllers) = context.facts.controllers.as_ref().filter(|_| pool.roles.is_controller) {
         live.file("majority.sh", "part/majority.sh").addresses("members", &controllers.hosts);
+        live.file("stopping.jar", "stopping/cpgen.jar");
     }
     if context.facts.cluster.has_named_pools() {
         live.text("turn", turn(context, pool));
