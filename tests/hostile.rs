@@ -637,6 +637,9 @@ fn meant(object: &Value) -> Value {
     if let Some(annotations) = value.pointer_mut("/spec/template/metadata/annotations").and_then(Value::as_object_mut) {
         annotations.remove("cpgen.dev/config-checksum");
     }
+    if let Some(annotations) = value.pointer_mut("/metadata/annotations").and_then(Value::as_object_mut) {
+        annotations.remove("cpgen.dev/size");
+    }
     if let Some(files) = value.get_mut("data").and_then(Value::as_object_mut) {
         files.shift_remove("checksum");
     }

@@ -38,7 +38,7 @@ fn no_jar_is_stale() {
 /// `kubectl apply` repeats a ConfigMap in an annotation of at most 256 KiB. Its metadata needs some of them.
 #[test]
 fn each_jar_fits_client_side_apply() {
-    assert_eq!(jars().len(), 9);
+    assert_eq!(jars().len(), 10);
     for jar in jars() {
         let encoded = fs::metadata(project(&jar)).expect("a file").len() * 4 / 3;
         assert!(encoded < 240 << 10, "{jar} has {encoded} bytes in base64: split it, as java/README.md says");
@@ -52,8 +52,9 @@ fn config_maps_name_digest_and_source_and_the_manual_lists_each_jar() {
         "{{ namespace: a, security: {{ mode: strict }}, kraft: {{ metadataVersion: newest }}, connect: {{ plugins: {{ a: {plugin} }} }} }}"
     );
     let mut digests = BTreeSet::new();
-    for map in
-        [EVERYTHING, &others].into_iter().flat_map(|values| Objects::by(&["render", "-f", "-", "-o", "json"], values).0)
+    for map in [EVERYTHING, &others, "kafka: { roles: [broker, controller] }"]
+        .into_iter()
+        .flat_map(|values| Objects::by(&["render", "-f", "-", "-o", "json"], values).0)
     {
         for (_, encoded) in map["binaryData"].as_object().into_iter().flatten() {
             let digest = format!("{:x}", Sha256::digest(STANDARD.decode(encoded.as_str().unwrap()).unwrap()));

@@ -151,6 +151,8 @@ impl<'a> Running<'a> {
                     "brokers" | "controllers" | "members" | "quorum" | "zookeeper" => {
                         format!("127.0.0.1:{}\n", self.port).repeat(3)
                     }
+                    // No queries run here.
+                    "started" => format!("0 {}\n", self.port),
                     _ => self.moved(text.as_str().unwrap()),
                 };
                 self.pod.0.write(&format!("etc/{volume}/{name}"), text);
