@@ -78,6 +78,24 @@ fn a_failover_needs_one_mirror_in_the_right_state() {
     );
 }
 
+#[test]
+fn both_jobs_of_a_failback_get_the_waiver_and_no_deadline() {
+    let back = [&["failover", "--back", "--set", "mirrors.old.state=stopped"], &MIRROR[..]].concat();
+    let ranges = ["a.b/0/5-9/0123abcd", "c-1/12/0-0/ffffffff"];
+    let folder = Folder::new();
+    stages(&folder, &[&back[..], &["--discard", &ranges.join(",")]].concat());
+    for job in ["01-drill/mirroring-drill", "02-empty/mirroring-empty"] {
+        let config: Value = serde_yaml::from_str(&folder.read(&format!("plan/{job}/configmap.yaml"))).unwrap();
+        let work: Value = serde_json::from_str(config["data"]["mirror.json"].as_str().unwrap()).unwrap();
+        assert_eq!([&work["discards"], &work["discardsUncopied"]], [&json!(ranges), &json!(false)]);
+        assert!(!folder.read(&format!("plan/{job}/job.yaml")).contains("activeDeadlineSeconds"));
+    }
+    for wrong in ["a", "a/0/5-9", "a/0/9-5/0123abcd", "a/x/5-9/0123abcd", "a/0/5-+9/0123abcd", "a/0/5-9/0123ABCD"] {
+        let message = refusal(&[&back[..], &["--discard", wrong]].concat(), &Folder::new());
+        assert!(message.contains("is no range"), "{message}");
+    }
+}
+
 /// Returns what the Job of a backup reads.
 fn backup(flags: &[&str]) -> Value {
     let folder = Folder::new();

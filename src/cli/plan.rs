@@ -86,7 +86,10 @@ pub struct PlanFailover {
     /// Fail back: empty the topics of this former source, and start its stopped mirror.
     #[arg(long)]
     pub back: bool,
-    /// With --back, also delete records that were never copied.
+    /// With --back, also delete the records in these ranges, as the drill has printed them. Repeat it for several.
+    #[arg(long, value_name = "RANGE", value_delimiter = ',', requires = "back", conflicts_with = "discard_uncopied")]
+    pub discard: Vec<String>,
+    /// With --back, delete all records that the other platform lacks, also those that arrive after the drill.
     #[arg(long, requires = "back")]
     pub discard_uncopied: bool,
     /// The platform with the mirror, and where the plan is written.

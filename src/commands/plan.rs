@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use kube_verdict::source::{Finding, Findings, counted, is_hidden};
+use kube_verdict::source::{Finding, Findings, counted, excerpt, is_hidden};
 use kube_verdict::text::dns_subdomain;
 use kube_verdict::yaml;
 use serde_json::Value;
@@ -12,6 +12,7 @@ use super::{Failure, Output, exceptions, files, input, stored};
 use crate::change::risks::check_accepted;
 use crate::cli::{Input, Plan, PlanChange, PlanInput};
 use crate::manifest::json::unpacked;
+use crate::model::task::Waiver;
 use crate::plan::{self, Failover, Request, Side, Snapshots, Written, folder};
 
 /// Runs `cpgen plan`.
@@ -20,8 +21,14 @@ pub fn run(args: &Plan, output: &mut Output) -> Result<(), Failure> {
         Plan::Change(args) => change(args, output),
         Plan::Rebalance(args) => of_values(args, output, plan::rebalance),
         Plan::Failover(args) => {
+            if let Some(wrong) = args.discard.iter().find(|range| !Waiver::is_range(range)) {
+                let sentence = format!("`{}` is no range of records", excerpt(wrong));
+                let fix = "copy it from the log of the drill: `orders/0/100-104/5d41402a`";
+                return Err(input::wrong_flag("--discard", sentence, fix.into()));
+            }
+            let waiver = Waiver { discards_uncopied: args.discard_uncopied, discards: args.discard.clone() };
             let kind = match args {
-                _ if args.back => Failover::Back { discards_uncopied: args.discard_uncopied },
+                _ if args.back => Failover::Back(waiver),
                 _ if args.source_lost => Failover::SourceLost,
                 _ => Failover::Planned,
             };

@@ -149,7 +149,7 @@ pub(crate) fn resolve_planned(
         context.warning(findings, "unused-license", &["platform", "license"], sentence, fix);
     }
     let job = planned.and_then(|Planned { stage, task }| match task? {
-        Task::Mirror(name, step) => mirroring::job(&context, name, *step, stage, findings),
+        Task::Mirror(name, step) => mirroring::job(&context, name, step.clone(), stage, findings),
         task => operations::planned(&context, task, stage, &instances, findings),
     });
     instances.extend(job);

@@ -61,7 +61,7 @@ pub(crate) struct Setting {
 }
 
 /// What a Job does for a mirror. The program gets it as JSON.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "step", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub(crate) enum MirrorStep {
     /// Says if a failover would work now.
@@ -73,9 +73,35 @@ pub(crate) enum MirrorStep {
     /// Sets the offsets of groups, and fences the mirror.
     Promote { is_source_lost: bool },
     /// Says what [`MirrorStep::Empty`] would delete.
-    DrillBack { discards_uncopied: bool },
+    DrillBack(Waiver),
     /// Empties the topics that the mirror will copy, and makes it forget its offsets.
-    Empty { discards_uncopied: bool },
+    Empty(Waiver),
+}
+
+/// The records that a failback may delete although the other platform lacks them.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Waiver {
+    /// All of them.
+    pub discards_uncopied: bool,
+    /// Ranges as the drill prints them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub discards: Vec<String>,
+}
+
+impl Waiver {
+    /// True for `TOPIC/PARTITION/FIRST-LAST/ID`, which `Waiver.java` reads.
+    pub fn is_range(text: &str) -> bool {
+        let [topic, partition, offsets, id] = text.split('/').collect::<Vec<_>>()[..] else { return false };
+        let number = |text: &str| text.parse::<u64>().ok().filter(|_| text.len() <= 18 && !text.starts_with('+'));
+        let offsets = offsets.split_once('-').and_then(|(first, last)| number(first).zip(number(last)));
+        !topic.is_empty()
+            && topic.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
+            && number(partition).is_some()
+            && offsets.is_some_and(|(first, last)| first <= last)
+            && id.len() == 8
+            && id.chars().all(|c| matches!(c, '0'..='9' | 'a'..='f'))
+    }
 }
 
 /// The brokers and disks that a change removes.
@@ -103,28 +129,33 @@ impl Task {
             Task::Cancel => "cancel",
             Task::Replicate(_) => "replicas",
             Task::Backup(_) => "backup",
-            Task::Mirror(_, MirrorStep::Drill { .. } | MirrorStep::DrillBack { .. }) => "drill",
+            Task::Mirror(_, MirrorStep::Drill { .. } | MirrorStep::DrillBack(_)) => "drill",
             Task::Mirror(_, MirrorStep::CatchUp) => "catch-up",
             Task::Mirror(_, MirrorStep::Stop { .. }) => "stop",
             Task::Mirror(_, MirrorStep::Promote { .. }) => "promote",
-            Task::Mirror(_, MirrorStep::Empty { .. }) => "empty",
+            Task::Mirror(_, MirrorStep::Empty(_)) => "empty",
         }
     }
 
     /// True if it only says whether the later stages would work.
     pub fn is_drill(&self) -> bool {
-        matches!(self, Task::Mirror(_, MirrorStep::Drill { .. } | MirrorStep::DrillBack { .. }))
+        matches!(self, Task::Mirror(_, MirrorStep::Drill { .. } | MirrorStep::DrillBack(_)))
     }
 
     /// True if it changes nothing, so that a deadline may end it at any moment. The others stop by themselves.
     pub fn only_checks(&self) -> bool {
         match self {
             Task::Health | Task::Compare(_) | Task::Idle(_) | Task::DryRun => true,
-            Task::Mirror(_, step) => !matches!(step, MirrorStep::Promote { .. } | MirrorStep::Empty { .. }),
+            Task::Mirror(_, step) => !matches!(step, MirrorStep::Promote { .. } | MirrorStep::Empty(_)),
             Task::Balance | Task::Drain(_) | Task::Release(_) | Task::Cancel | Task::Replicate(_) | Task::Backup(_) => {
                 false
             }
         }
+    }
+
+    /// True if it takes as long as there are records to read. It ends by itself when nothing moves.
+    pub fn reads_all_records(&self) -> bool {
+        matches!(self, Task::Mirror(_, MirrorStep::DrillBack(_) | MirrorStep::Empty(_)))
     }
 
     /// True if it leaves moves, throttles or cordons behind when the plan is abandoned.

@@ -6,17 +6,15 @@ use super::draft::{Draft, Style};
 use super::step::{Back, Step, Way};
 use super::{Request, Side, UNPLANNABLE, Written};
 use crate::model::mirror::{ELIGIBLE, MirrorState};
-use crate::model::task::{MirrorStep, Task};
+use crate::model::task::{MirrorStep, Task, Waiver};
 
 /// The kind of a failover.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, PartialEq)]
 pub(crate) enum Failover {
     Planned,
     SourceLost,
     /// This platform was the source of a failover, and now copies its successor.
-    Back {
-        discards_uncopied: bool,
-    },
+    Back(Waiver),
 }
 
 const RESUMED: &[&str] = &["mirror-resumed"];
@@ -30,7 +28,7 @@ pub(crate) fn failover(
 ) -> Result<Written, Findings> {
     let (from, to) = match kind {
         Failover::Planned | Failover::SourceLost => (MirrorState::Running, "stopped"),
-        Failover::Back { .. } => (MirrorState::Stopped, "running"),
+        Failover::Back(_) => (MirrorState::Stopped, "running"),
     };
     let name = choose(&Draft::new(side, side, request, Style::Change)?, name, from)?;
     let mut end = side.clone();
@@ -38,7 +36,7 @@ pub(crate) fn failover(
     let draft = Draft::new(side, &end, request, Style::Change)?;
     let afterwards = format!("**Afterwards, write `mirrors.{name}.state: {to}` into your values.**");
     match kind {
-        Failover::Back { discards_uncopied } => back(draft, &name, discards_uncopied, &afterwards),
+        Failover::Back(waiver) => back(draft, &name, waiver, &afterwards),
         _ => over(draft, &name, kind == Failover::SourceLost, &afterwards),
     }
 }
@@ -113,17 +111,13 @@ const DRILL_BACK: &str = "A Job lists the topics that the next stage empties, re
 const EMPTY: &str = "A Job deletes the topics that the mirror will copy, with the offsets of their groups, and creates them again. The \
                      mirror starts at the beginning, so their records would otherwise be there twice.";
 
-fn back(mut draft: Draft, name: &str, discards_uncopied: bool, afterwards: &str) -> Result<Written, Findings> {
+fn back(mut draft: Draft, name: &str, waiver: Waiver, afterwards: &str) -> Result<Written, Findings> {
     let (_, target, next) = draft.sides();
     let job = |step| Some(Task::Mirror(name.to_owned(), step));
     let step = Step::new("drill", "Check what would be deleted", DRILL_BACK);
-    draft.push(Step { task: job(MirrorStep::DrillBack { discards_uncopied }), ..step }, next.clone())?;
+    draft.push(Step { task: job(MirrorStep::DrillBack(waiver.clone())), ..step }, next.clone())?;
     let back = Back::Never("The records on this platform are deleted.");
-    let step = Step {
-        task: job(MirrorStep::Empty { discards_uncopied }),
-        back,
-        ..Step::new("empty", "Empty the topics", EMPTY)
-    };
+    let step = Step { task: job(MirrorStep::Empty(waiver)), back, ..Step::new("empty", "Empty the topics", EMPTY) };
     draft.push(step, next)?;
     // A registry that becomes read-only restarts, and so forgets the schemas of its deleted topic.
     let about = format!(

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: d4f3d9437a1712f708920c757f4fe7e6
+        cpgen.dev/config-checksum: "9ff2f0094e3eae93d5ae5d1b378eed91"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "743ae9564046f2c90ebf1161e667db1c"
+        cpgen.dev/config-checksum: adada0606083c515e666c0dd184bd689
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-ab3624cc9a
+  name: tweets-provisioning-f3fc71d3fc
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "9fa7f73d1a993d46023091e05149d5ac"
+        cpgen.dev/config-checksum: ef4e8bf9d018e43b62ab9a9a5ba6c130
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

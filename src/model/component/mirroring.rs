@@ -61,10 +61,10 @@ pub(crate) fn job(
     findings: &mut Findings,
 ) -> Option<Instance> {
     let workload = program_workload(context);
+    let mut work = json!(step);
     let task = Task::Mirror(name.to_owned(), step);
     let cluster = Some(task.name());
     let plan = InstancePlan { cluster, ..program_plan(context, &COMPONENT, STAGE_ROLE, &workload) };
-    let mut work = json!(step);
     work["stage"] = stage.into();
     let mut instance = instance(context, &plan, name, work, findings)?;
     add_stage_job(&mut instance, &plan, &task);

@@ -67,7 +67,11 @@ pub(crate) fn run_once(instance: &mut Instance, deadline_seconds: Option<u32>) {
 pub(crate) fn add_stage_job(instance: &mut Instance, plan: &InstancePlan, task: &Task) {
     instance.restart_policy = Some("Never");
     instance.add_objects(plan, JOB);
-    run_once(instance, task.only_checks().then_some(CHECK_SECONDS));
+    let has_deadline = task.only_checks() && !task.reads_all_records();
+    if task.only_checks() && !has_deadline {
+        instance.fail_without_secrets();
+    }
+    run_once(instance, has_deadline.then_some(CHECK_SECONDS));
     let policy = json!({ "rules": [
         { "action": "Ignore", "onPodConditions": [{ "type": "DisruptionTarget", "status": "True" }] },
         { "action": "FailJob", "onExitCodes": { "operator": "In", "values": [REFUSED] } },

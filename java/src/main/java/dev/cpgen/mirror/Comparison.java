@@ -1,135 +1,125 @@
 package dev.cpgen.mirror;
 
-import java.time.Instant;
+import dev.cpgen.mirror.Gap.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads a partition in both clusters up to its last offset sync, and finds the originals that the copy lacks.
+ * Finds the originals that the copy of a partition lacks, where nothing is compacted. Pure, apart from its two logs.
  *
- * <p>The copy must have each original in the same order, and may have more between them. Of a compacted partition it must
- * have the last record of each key, or a newer one. Errors go one way: a range may include records that do have a copy.
+ * <p>The copy must have each original in the same order, and may have more between them. Kafka deletes whole segments, and a
+ * copy has other segments, so it may begin later. The originals before its beginning count as copied if it has deleted at
+ * least as many offsets. Errors go one way: a gap may include records that do have a copy.
  */
-final class Comparison implements AutoCloseable {
-    /** The most keys in memory. A partition with more is read several times, for a part of its keys each. */
-    private static final int KEYS = 400_000;
+final class Comparison {
+    /** How often a partition is read if retention deletes segments under the readers. */
+    private static final int ATTEMPTS = 4;
+    /** The most records of one timestamp that are held to find the beginning of a copy. */
+    private static final int BORDER = 50_000;
 
-    /** Originals that may have no copy. */
-    static final class Gap {
-        private final TopicPartition partition;
-        private final Fingerprint first;
-        private final long last;
+    private final Originals originals;
+    private final Log copies;
+    private final List<Gap> gaps = new ArrayList<>();
+    private final Gap restamped;
+    private final Supplier<ConsumerRecord<byte[], byte[]>> nextOriginal;
+    private final Supplier<ConsumerRecord<byte[], byte[]>> nextCopy;
+    /** The first records that are not compared yet. */
+    private ConsumerRecord<byte[], byte[]> original;
 
-        Gap(TopicPartition partition, Fingerprint first, long last) {
-            this.partition = partition;
-            this.first = first;
-            this.last = last;
-        }
+    private ConsumerRecord<byte[], byte[]> copy;
 
-        @Override
-        public String toString() {
-            return partition + " may have no copy from offset " + first.offset + " to " + last + ", which begins at "
-                    + Instant.ofEpochMilli(first.timestamp);
+    private Comparison(Originals originals, Log copies) {
+        this.originals = originals;
+        this.copies = copies;
+        restamped = originals.gap(Kind.RESTAMPED);
+        nextOriginal = originals.read();
+        nextCopy = copies.read(0);
+        original = nextOriginal.get();
+        copy = original == null ? null : nextCopy.get();
+    }
+
+    static List<Gap> gaps(Originals originals, Log copies) {
+        for (int attempt = 1; ; attempt++) {
+            List<Long> starts = List.of(originals.log.start(), copies.start());
+            List<Gap> gaps = fromEitherBeginning(originals, copies);
+            if (uncopied(gaps) == 0
+                    || attempt == ATTEMPTS
+                    || starts.equals(List.of(originals.log.start(), copies.start()))) return gaps;
         }
     }
 
-    private final Records originals;
-    private final Records copies;
-    private final int mostKeys;
-
-    Comparison(Side original, Side copy) {
-        this(original, copy, KEYS);
+    /** Timestamps only suggest which side begins later, because producers choose them. */
+    private static List<Gap> fromEitherBeginning(Originals originals, Log copies) {
+        Comparison likely = new Comparison(originals, copies);
+        if (likely.original == null) return List.of();
+        boolean beginsLater = likely.copy == null || likely.copy.timestamp() >= likely.original.timestamp();
+        List<Gap> gaps = likely.run(beginsLater);
+        if (uncopied(gaps) == 0) return gaps;
+        List<Gap> others = new Comparison(originals, copies).run(!beginsLater);
+        return uncopied(others) < uncopied(gaps) ? others : gaps;
     }
 
-    Comparison(Side original, Side copy, int mostKeys) {
-        originals = original.bulkReader();
-        copies = copy.bulkReader();
-        this.mostKeys = mostKeys;
+    private static long uncopied(List<Gap> gaps) {
+        return gaps.stream()
+                .filter(gap -> gap.kind == Kind.UNCOPIED)
+                .mapToLong(gap -> gap.last - gap.first + 1)
+                .sum();
     }
 
-    /** Compares all records, from the original `first` on. */
-    List<Gap> ofRecords(TopicPartition partition, Fingerprint first, Syncs.Sync sync) {
-        List<Gap> gaps = new ArrayList<>();
-        long inOriginal = first.offset;
-        Long inCopy = Fingerprint.find(copies, Map.of(partition, first)).get(partition);
-        if (inCopy == null) {
-            // The copy begins later.
-            Map<TopicPartition, Fingerprint> head = Fingerprint.first(copies, Map.of(partition, 0L));
-            Long common = Fingerprint.find(originals, head).get(partition);
-            if (common == null || common > sync.source) return List.of(new Gap(partition, first, sync.source));
-            gaps.add(new Gap(partition, first, Math.max(first.offset, common - 1)));
-            inOriginal = common;
-            inCopy = head.get(partition).offset;
+    private List<Gap> run(boolean copyBeginsLater) {
+        if (copyBeginsLater) passBeginning();
+        for (; original != null; original = nextOriginal.get(), copy = nextCopy.get()) {
+            while (copy != null && !Fingerprint.isCopy(original, copy)) copy = nextCopy.get();
+            if (copy == null) {
+                Gap rest = originals.gap(Kind.UNCOPIED).add(original.offset(), original.timestamp());
+                gaps.add(rest.until(originals.sync.source));
+                break;
+            }
+            noteTimestamp(copy.timestamp());
         }
-        Supplier<ConsumerRecord<byte[], byte[]>> copied = copies.reader(partition, inCopy);
-        scan(partition, inOriginal, sync, record -> {
-            Fingerprint original = new Fingerprint(record);
-            for (var next = copied.get(); next != null; next = copied.get())
-                if (original.matches(new Fingerprint(next))) return true;
-            gaps.add(new Gap(partition, original, sync.source));
-            return false;
-        });
+        gaps.add(restamped);
+        gaps.removeIf(gap -> gap.count == 0);
         return gaps;
     }
 
-    /** Compares the last record of each key, from the original `first` on. */
-    List<Gap> ofKeys(TopicPartition partition, Fingerprint first, Syncs.Sync sync) {
-        Fingerprint lowest = null;
-        long highest = -1;
-        for (int part = 0, parts = 1; part < parts; ) {
-            Optional<Map<Long, Fingerprint>> lacking = lackingKeys(partition, first, sync, part, parts);
-            if (lacking.isEmpty()) {
-                parts *= 2;
-                part = 0;
+    /**
+     * Reads the originals that lie before the copy, and its first records. Those of one timestamp can be equal, and a segment can
+     * end between them, so they are counted instead of being compared in order.
+     */
+    private void passBeginning() {
+        long begin = copy == null ? copies.start() : copy.offset();
+        long time = copy == null ? -1 : copy.timestamp();
+        boolean isStamped = copy != null && Fingerprint.isStamped(copy);
+        Map<Long, Integer> border = new HashMap<>();
+        int held = 0;
+        for (; copy != null && copy.timestamp() == time && held < BORDER; copy = nextCopy.get(), held++)
+            border.merge(Fingerprint.content(copy), 1, Integer::sum);
+
+        Gap missing = originals.gap(Kind.UNCOPIED);
+        Gap kept = originals.gap(Kind.TRIMMED);
+        boolean hasMet = false;
+        for (; original != null; original = nextOriginal.get()) {
+            boolean mayMatch = isStamped || original.timestamp() == time || original.timestamp() < 0;
+            if (mayMatch && border.merge(Fingerprint.content(original), -1, Integer::sum) >= 0) {
+                hasMet = true;
+                noteTimestamp(time);
                 continue;
             }
-            for (Fingerprint record : lacking.get().values()) {
-                if (lowest == null || record.offset < lowest.offset) lowest = record;
-                highest = Math.max(highest, record.offset);
-            }
-            part++;
+            if (mayMatch) border.remove(Fingerprint.content(original));
+            if (hasMet && (original.timestamp() != time || held == BORDER)) break;
+            missing.add(original.offset(), original.timestamp());
+            originals.addIfKept(kept, original.offset(), original.timestamp());
         }
-        return lowest == null ? List.of() : List.of(new Gap(partition, lowest, highest));
+        boolean wereCopied = originals.isSynced && missing.count <= begin && (hasMet || begin > originals.sync.copy);
+        gaps.add(wereCopied ? kept : missing);
     }
 
-    /** Returns the last originals of one part of the keys that the copy lacks. Empty: that part has too many keys. */
-    private Optional<Map<Long, Fingerprint>> lackingKeys(
-            TopicPartition partition, Fingerprint first, Syncs.Sync sync, int part, int parts) {
-        Map<Long, Fingerprint> latest = new HashMap<>();
-        scan(partition, first.offset, sync, record -> {
-            long key = Fingerprint.hash(record.key());
-            if (record.value() == null) latest.remove(key);
-            else if (Math.floorMod(key, parts) == part) latest.put(key, new Fingerprint(record));
-            return latest.size() <= mostKeys;
-        });
-        if (latest.size() > mostKeys) return Optional.empty();
-        copies.scan(Map.of(partition, 0L), record -> {
-            latest.computeIfPresent(
-                    Fingerprint.hash(record.key()),
-                    (key, original) ->
-                            record.offset() > sync.copy || original.matches(new Fingerprint(record)) ? null : original);
-            return !latest.isEmpty();
-        });
-        return Optional.of(latest);
-    }
-
-    private void scan(
-            TopicPartition partition, long from, Syncs.Sync sync, Predicate<ConsumerRecord<byte[], byte[]>> wantsMore) {
-        originals.scan(
-                Map.of(partition, from),
-                record -> record.offset() <= sync.source && (Records.isNoop(record) || wantsMore.test(record)));
-    }
-
-    @Override
-    public void close() {
-        originals.close();
-        copies.close();
+    private void noteTimestamp(long ofCopy) {
+        if (original.timestamp() >= 0 && original.timestamp() != ofCopy)
+            originals.addIfKept(restamped, original.offset(), original.timestamp());
     }
 }

@@ -56,7 +56,7 @@ final class Copy {
             // Retention or compaction may have taken the record on either side.
             boolean differs = originals.containsKey(one)
                     && copied.containsKey(one)
-                    && !originals.get(one).matches(copied.get(one));
+                    && !originals.get(one).isCopiedAs(copied.get(one));
             if (differs || sync.source >= sourceEnds.get(one) || sync.copy >= copyEnds.get(one))
                 reasons.add(
                         one

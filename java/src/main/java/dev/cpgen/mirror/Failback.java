@@ -15,15 +15,17 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * A former source is emptied, so that it can copy the platform that has taken over.
  *
- * <p>It deletes only topics that no group of any kind reads and nobody writes to, and whose records it has just found on the other
- * platform, under a retention that is no shorter. `discardsUncopied` waives the last two.
+ * <p>It deletes only topics that no group of any kind reads and nobody writes to, in which an {@link Audit} has just found no
+ * gap, and of which the other platform keeps no less. A {@link Waiver} accepts some gaps, and `discardsUncopied` the last two.
  */
 final class Failback {
     private static final String NOT_NOW = "Nothing was deleted";
+    private static final int RANGES_IN_LINE = 4;
 
     private final Work work;
     /** The platform that has taken over. */
@@ -53,31 +55,53 @@ final class Failback {
     /** Returns the topics that may be emptied. */
     Map<String, Integer> drill() throws InterruptedException {
         Map<String, Integer> topics = new TreeMap<>();
-        Check check = () -> {
+        Check isUnused = () -> {
             List<String> reasons = new Connectors(work).notIn("STOPPED");
             topics.clear();
             topics.putAll(topics());
             reasons.addAll(quiet.reasons(topics));
-            if (!reasons.isEmpty()) return reasons;
-            List<String> uncopied = uncopied(topics);
-            List<String> shorter = shorter(topics.keySet());
-            if (work.discardsUncopied) {
-                uncopied.forEach(gap -> System.out.println("To discard: " + gap));
-                shorter.forEach(shortfall -> System.out.println("WARNING: " + shortfall));
-            } else {
-                String remedy = uncopied.isEmpty()
-                        ? ". Let the other platform keep as much, or plan again with --discard-uncopied"
-                        : ". Save these records, and plan again with --discard-uncopied";
-                uncopied.addAll(shorter);
-                Steps.refuse(uncopied, NOT_NOW + remedy);
-            }
-            System.out.println("To empty: " + (topics.isEmpty() ? "nothing" : String.join(", ", topics.keySet())));
             return reasons;
         };
         // Quiet takes two looks. The first one opens the connections, and must not use up the patience.
         Check.await(() -> quiet.clients(topics()), Duration.ZERO);
-        Steps.refuse(Check.await(check, patience), NOT_NOW);
+        Steps.refuse(Check.await(isUnused, patience), NOT_NOW);
+        Audit audit = new Audit(target, source);
+        Check.insist(() -> {
+            Map<TopicPartition, Syncs.Sync> syncs = syncs(topics);
+            List<String> shorter = shorter(topics.keySet());
+            if (work.discardsUncopied) shorter.forEach(shortfall -> System.out.println("WARNING: " + shortfall));
+            else Steps.refuse(shorter, NOT_NOW + ". Give these topics the same retention on both platforms");
+            judge(audit.gaps(topics, syncs, !isCopy()));
+            return List.of();
+        });
+        System.out.println("To empty: " + (topics.isEmpty() ? "nothing" : String.join(", ", topics.keySet())));
         return topics;
+    }
+
+    /** Refuses to go on unless each gap is waived, and prints the waiver for all of them. */
+    private void judge(List<Gap> gaps) throws ExecutionException, InterruptedException {
+        Waiver waiver = new Waiver(work.discards);
+        Map<String, Uuid> ids = target.ids();
+        List<String> ranges = new ArrayList<>();
+        boolean areWaived = true;
+        for (Gap gap : gaps) {
+            Uuid id = ids.getOrDefault(gap.partition.topic(), Uuid.ZERO_UUID);
+            boolean isWaived = work.discardsUncopied || waiver.covers(gap, id);
+            System.out.println((isWaived ? "To discard: " : "  ") + gap);
+            ranges.add(Waiver.of(gap, id));
+            areWaived &= isWaived;
+        }
+        if (areWaived) return;
+        for (int at = 0; at < ranges.size(); at += RANGES_IN_LINE)
+            System.out.println("  --discard "
+                    + String.join(",", ranges.subList(at, Math.min(ranges.size(), at + RANGES_IN_LINE))));
+        throw new Refusal(NOT_NOW + ". Save these records, and plan again with each --discard above");
+    }
+
+    /** True if the mirror has written to this platform, and no failover has ended it. */
+    private boolean isCopy() {
+        return target.fencedAt(work.name).isEmpty()
+                && !new Syncs(work.name).read(target.records()).isEmpty();
     }
 
     /** Returns the topics of which the other platform is going to delete records that this one keeps. */
@@ -92,8 +116,8 @@ final class Failback {
         return reasons;
     }
 
-    /** Returns where this platform has records that may be nowhere else. */
-    private List<String> uncopied(Map<String, Integer> topics) throws ExecutionException, InterruptedException {
+    /** Returns how far the other platform has copied these topics. Refuses if it has not taken over. */
+    private Map<TopicPartition, Syncs.Sync> syncs(Map<String, Integer> topics) {
         Optional<Instant> promoted = target.fencedAt(work.name);
         Optional<String> successor = mirrorOfSource();
         boolean isReplaced = successor
@@ -109,30 +133,7 @@ final class Failback {
                 isReplaced ? new Syncs(successor.get()).read(source.records()) : new HashMap<>();
         syncs.keySet().retainAll(partitions);
         syncs.keySet().retainAll(new HashSet<>(Records.partitions(source.topics(work.topics))));
-        List<Comparison.Gap> gaps = lostCopies(syncs, target.retention(topics.keySet()));
-        Map<TopicPartition, Long> next = new HashMap<>();
-        for (TopicPartition partition : partitions)
-            next.put(partition, syncs.containsKey(partition) ? syncs.get(partition).source + 1 : 0);
-        Map<TopicPartition, Long> ends = target.records().ends(partitions);
-        Fingerprint.first(target.records(), next)
-                .forEach((partition, first) -> gaps.add(new Comparison.Gap(partition, first, ends.get(partition) - 1)));
-        return gaps.stream().map(Comparison.Gap::toString).sorted().collect(Collectors.toCollection(ArrayList::new));
-    }
-
-    /** An offset sync says only that a record was copied once. Returns those that the other platform does not have now. */
-    private List<Comparison.Gap> lostCopies(Map<TopicPartition, Syncs.Sync> syncs, Map<String, Retention> retention) {
-        List<Comparison.Gap> gaps = new ArrayList<>();
-        Map<TopicPartition, Fingerprint> firsts =
-                Fingerprint.first(target.records(), target.records().starts(syncs.keySet()));
-        firsts.entrySet().removeIf(first -> first.getValue().offset > syncs.get(first.getKey()).source);
-        System.out.println("Comparing the records of " + firsts.size() + " partitions with the other platform.");
-        try (Comparison comparison = new Comparison(target, source)) {
-            firsts.forEach((partition, first) -> gaps.addAll(
-                    retention.get(partition.topic()).compacts()
-                            ? comparison.ofKeys(partition, first, syncs.get(partition))
-                            : comparison.ofRecords(partition, first, syncs.get(partition))));
-        }
-        return gaps;
+        return syncs;
     }
 
     /** Refuses to turn an original into a copy of its own copy. */

@@ -3,10 +3,12 @@ package dev.cpgen.mirror;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
@@ -17,17 +19,29 @@ final class Fingerprint {
     /** A search gives up behind this many records that are younger than the one that it looks for. */
     private static final int YOUNGER = 100_000;
 
+    /** How far the clocks of two clusters may differ. */
+    private static final long SKEW_MILLIS = 60_000;
+
     final long offset;
     final long timestamp;
-    /** False if a copy of the record may have another timestamp. */
-    private final boolean hasOwnTime;
-    /** A hash of key, value and headers. */
+    /** True if the broker has set the timestamp. */
+    private final boolean isStamped;
+
     private final long content;
 
     Fingerprint(ConsumerRecord<byte[], byte[]> record) {
         offset = record.offset();
         timestamp = record.timestamp();
-        hasOwnTime = timestamp >= 0 && record.timestampType() == TimestampType.CREATE_TIME;
+        isStamped = isStamped(record);
+        content = content(record);
+    }
+
+    static boolean isStamped(ConsumerRecord<?, ?> record) {
+        return record.timestampType() == TimestampType.LOG_APPEND_TIME;
+    }
+
+    /** Returns a hash of key, value and headers. */
+    static long content(ConsumerRecord<byte[], byte[]> record) {
         Header[] headers = record.headers().toArray();
         byte[][] parts = new byte[2 + 2 * headers.length][];
         parts[0] = record.key();
@@ -36,26 +50,40 @@ final class Fingerprint {
             parts[2 + 2 * at] = headers[at].key().getBytes(UTF_8);
             parts[3 + 2 * at] = headers[at].value();
         }
-        content = hash(parts);
+        return hash(parts);
     }
 
+    /** The polynomials of the two checksums share no factor, so they are as strong as one of 64 bits. Processors have both. */
     static long hash(byte[]... parts) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (byte[] part : parts) {
-                digest.update(ByteBuffer.allocate(4)
-                        .putInt(part == null ? -1 : part.length)
-                        .array());
-                if (part != null) digest.update(part);
-            }
-            return ByteBuffer.wrap(digest.digest()).getLong();
-        } catch (NoSuchAlgorithmException error) {
-            throw new IllegalStateException("Each JVM has SHA-256", error);
+        ByteBuffer lengths = ByteBuffer.allocate(4 * parts.length);
+        for (byte[] part : parts) lengths.putInt(part == null ? -1 : part.length);
+        long hash = 0;
+        for (Checksum sum : new Checksum[] {new CRC32(), new CRC32C()}) {
+            sum.update(lengths.array());
+            for (byte[] part : parts) if (part != null) sum.update(part);
+            hash = (hash << 32) | sum.getValue();
         }
+        return hash;
     }
 
-    boolean matches(Fingerprint other) {
-        return content == other.content && (timestamp == other.timestamp || !hasOwnTime || !other.hasOwnTime);
+    /** A copy has another timestamp if its broker has set one, or if the original has none. */
+    private static boolean fits(long original, long copy, boolean isCopyStamped) {
+        return original == copy || original < 0 || isCopyStamped;
+    }
+
+    static boolean isCopy(ConsumerRecord<byte[], byte[]> original, ConsumerRecord<byte[], byte[]> copy) {
+        return fits(original.timestamp(), copy.timestamp(), isStamped(copy))
+                && Arrays.equals(original.key(), copy.key())
+                && Arrays.equals(original.value(), copy.value())
+                && original.headers().equals(copy.headers());
+    }
+
+    boolean isCopiedAs(Fingerprint copy) {
+        return fits(timestamp, copy.timestamp, copy.isStamped) && content == copy.content;
+    }
+
+    boolean isCopiedAs(ConsumerRecord<byte[], byte[]> copy) {
+        return fits(timestamp, copy.timestamp(), isStamped(copy)) && content == content(copy);
     }
 
     /** Returns the first record of a client at or behind each offset, for the partitions that have one. */
@@ -68,17 +96,18 @@ final class Fingerprint {
         return found;
     }
 
-    /** Returns the first offset at which each partition has its wanted record, where it has one. */
+    /** Returns the first offset at which each partition has a copy of its wanted record, where it has one. */
     static Map<TopicPartition, Long> find(Records records, Map<TopicPartition, Fingerprint> wanted) {
         Map<TopicPartition, Long> times = new HashMap<>();
-        wanted.forEach((partition, record) -> times.put(partition, record.hasOwnTime ? record.timestamp : 0));
+        wanted.forEach((partition, record) ->
+                times.put(partition, Math.max(0, record.timestamp - (record.isStamped ? SKEW_MILLIS : 0))));
         Map<TopicPartition, Long> found = new HashMap<>();
         Map<TopicPartition, Integer> younger = new HashMap<>();
         records.scan(records.since(times), record -> {
             TopicPartition partition = Records.of(record);
-            Fingerprint seen = new Fingerprint(record);
-            if (seen.matches(wanted.get(partition))) return found.put(partition, seen.offset) != null;
-            boolean isYounger = seen.hasOwnTime && seen.timestamp > wanted.get(partition).timestamp;
+            Fingerprint original = wanted.get(partition);
+            if (original.isCopiedAs(record)) return found.put(partition, record.offset()) != null;
+            boolean isYounger = !isStamped(record) && record.timestamp() > original.timestamp;
             return !isYounger || younger.merge(partition, 1, Integer::sum) < YOUNGER;
         });
         return found;

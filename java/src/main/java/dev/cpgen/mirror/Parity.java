@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,19 +20,19 @@ final class Parity {
     /** A record that expires this soon could do so between the looks at both sides. */
     private static final long MARGIN_MILLIS = Duration.ofMinutes(1).toMillis();
 
-    private static final String AGAIN =
-            ": to copy it again, stop the mirror, and run `cpgen plan failover --back --discard-uncopied`";
+    private static final String AGAIN = ": to copy it again, stop the mirror, and run `cpgen plan failover --back`";
 
     private final Side source;
     private final Side target;
-    /** The results for compacted partitions that had to be read to their end. */
-    private final Map<TopicPartition, Boolean> hasAllKeys = new HashMap<>();
+    /** Keeps the results for compacted partitions that had to be read to their end. */
+    private final Readers<Boolean> readers;
     /** What the last call of {@link #faults} has found, and is no fault. */
     final Set<String> notes = new TreeSet<>();
 
     Parity(Side source, Side target) {
         this.source = source;
         this.target = target;
+        readers = new Readers<>(source, target, Readers.PERIOD);
     }
 
     /** Returns the faults of a copy that has all topics and partitions. */
@@ -47,20 +48,27 @@ final class Parity {
         firsts.forEach((partition, first) -> {
             if (!found.contains(partition)) lacking.put(partition, first);
         });
+        removeDisplaced(lacking.keySet(), originals);
+        Set<TopicPartition> compacted = new HashSet<>(lacking.keySet());
+        compacted.removeIf(partition -> !originals.get(partition.topic()).compacts());
+        Map<TopicPartition, Boolean> hasAllKeys = readers.read(compacted, (partition, log, copied) -> {
+            var kept = new Originals(
+                    partition,
+                    log,
+                    firsts.get(partition).offset,
+                    copy.syncs.get(partition),
+                    /* isSynced= */ true,
+                    originals.get(partition.topic()),
+                    System::currentTimeMillis);
+            return KeyComparison.gaps(kept, copied, Readers.KEYS).stream()
+                    .allMatch(gap -> gap.kind == Gap.Kind.RESTAMPED);
+        });
         for (TopicPartition partition : copy.partitions) {
             Fingerprint record = lacking.get(partition);
-            if (record == null) continue;
-            Retention original = originals.get(partition.topic());
-            long bytes = original.limit(Retention.BYTES);
-            if (bytes != Retention.UNLIMITED && target.size(partition) >= bytes)
-                notes.add(
-                        "the copy of " + partition + " has reached retention.bytes, and begins later than its source");
-            else if (!original.compacts() || !hasAllKeys(partition, firsts.get(partition), copy))
-                reasons.add("the copy of " + partition + " lacks records of its source"
-                        + (original.compacts()
-                                ? ""
-                                : ", such as offset " + record.offset + " of " + Instant.ofEpochMilli(record.timestamp))
-                        + AGAIN);
+            if (record == null || (compacted.contains(partition) && hasAllKeys.get(partition))) continue;
+            String example = ", such as offset " + record.offset + " of " + Instant.ofEpochMilli(record.timestamp);
+            reasons.add("the copy of " + partition + " lacks records of its source"
+                    + (compacted.contains(partition) ? "" : example) + AGAIN);
         }
         return reasons;
     }
@@ -112,14 +120,17 @@ final class Parity {
         return lacking;
     }
 
-    /** The log cleaners of both sides are not equally far, so only the keys tell. */
-    private boolean hasAllKeys(TopicPartition partition, Fingerprint first, Copy copy) {
-        return hasAllKeys.computeIfAbsent(partition, none -> {
-            try (Comparison comparison = new Comparison(source, target)) {
-                return comparison
-                        .ofKeys(partition, first, copy.syncs.get(partition))
-                        .isEmpty();
-            }
-        });
+    /** Removes the partitions whose copy is as large as its source may be. */
+    private void removeDisplaced(Set<TopicPartition> lacking, Map<String, Retention> originals)
+            throws ExecutionException, InterruptedException {
+        Map<TopicPartition, Long> sizes = null;
+        for (TopicPartition partition : new ArrayList<>(lacking)) {
+            long bytes = originals.get(partition.topic()).limit(Retention.BYTES);
+            if (bytes == Retention.UNLIMITED) continue;
+            if (sizes == null) sizes = target.sizes();
+            if (sizes.getOrDefault(partition, 0L) < bytes) continue;
+            lacking.remove(partition);
+            notes.add("the copy of " + partition + " has reached retention.bytes, and begins later than its source");
+        }
     }
 }

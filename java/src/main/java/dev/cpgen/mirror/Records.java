@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class Records implements AutoCloseable {
     private static final long PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
     /** Schema Registry writes this key at each start, even if it is read-only. */
-    private static final String NOOP = "{\"keytype\":\"NOOP\"";
+    private static final byte[] NOOP = "{\"keytype\":\"NOOP\"".getBytes(StandardCharsets.UTF_8);
 
     private final Consumer<byte[], byte[]> consumer;
 
@@ -43,7 +44,8 @@ final class Records implements AutoCloseable {
         own.put("allow.auto.create.topics", "false");
         own.put("max.partition.fetch.bytes", Integer.toString(bytesOfPartition));
         own.put("fetch.max.bytes", "8388608");
-        own.put("fetch.max.wait.ms", "100");
+        // A fetch at the end of one partition holds up the requests for the next.
+        own.put("fetch.max.wait.ms", "10");
         consumer = new KafkaConsumer<>(own, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
@@ -88,11 +90,15 @@ final class Records implements AutoCloseable {
         consumer.seek(partition, from);
         Queue<ConsumerRecord<byte[], byte[]>> fetched = new ArrayDeque<>();
         return () -> {
-            long begin = System.nanoTime();
-            while (fetched.isEmpty() && consumer.position(partition) < end) {
-                if (System.nanoTime() - begin > PATIENCE_NANOS)
+            if (!fetched.isEmpty()) return fetched.poll();
+            long progress = System.nanoTime();
+            for (long at = consumer.position(partition); fetched.isEmpty() && at < end; ) {
+                if (System.nanoTime() - progress > PATIENCE_NANOS)
                     throw new TimeoutException(partition + " cannot be read");
                 consumer.poll(Duration.ofMillis(100)).forEach(fetched::add);
+                // Aborted transactions move the position without a record.
+                if (consumer.position(partition) != at) progress = System.nanoTime();
+                at = consumer.position(partition);
             }
             return fetched.poll();
         };
@@ -135,7 +141,8 @@ final class Records implements AutoCloseable {
     }
 
     static boolean isNoop(ConsumerRecord<byte[], byte[]> record) {
-        return record.key() != null && new String(record.key(), StandardCharsets.ISO_8859_1).startsWith(NOOP);
+        byte[] key = record.key();
+        return key != null && key.length >= NOOP.length && Arrays.equals(key, 0, NOOP.length, NOOP, 0, NOOP.length);
     }
 
     @Override

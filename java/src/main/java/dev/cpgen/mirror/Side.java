@@ -26,6 +26,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** The source or the target of a mirror. Its clients are made when they are needed, because that fails while it is away. */
@@ -56,7 +57,7 @@ final class Side {
 
     /** Returns a new client that reads whole partitions. */
     Records bulkReader() {
-        return new Records(client, 4 << 20);
+        return new Records(client, 2 << 20);
     }
 
     /** Returns the number of partitions of each selected topic. */
@@ -92,23 +93,22 @@ final class Side {
         return all;
     }
 
-    /** Returns the bytes of the largest replica of a partition. */
-    long size(TopicPartition partition) throws ExecutionException, InterruptedException {
+    /** Returns the bytes of the largest replica of each partition. */
+    Map<TopicPartition, Long> sizes() throws ExecutionException, InterruptedException {
         List<Integer> brokers = new ArrayList<>();
-        admin().describeTopics(List.of(partition.topic()))
-                .allTopicNames()
-                .get()
-                .get(partition.topic())
-                .partitions()
-                .get(partition.partition())
-                .isr()
-                .forEach(broker -> brokers.add(broker.id()));
-        return admin().describeLogDirs(brokers).allDescriptions().get().values().stream()
-                .flatMap(disks -> disks.values().stream())
-                .map(disk -> disk.replicaInfos().get(partition))
-                .mapToLong(replica -> replica == null ? 0 : replica.size())
-                .max()
-                .orElse(0);
+        admin().describeCluster().nodes().get().forEach(broker -> brokers.add(broker.id()));
+        Map<TopicPartition, Long> sizes = new HashMap<>();
+        for (var disks :
+                admin().describeLogDirs(brokers).allDescriptions().get().values())
+            for (var disk : disks.values())
+                disk.replicaInfos().forEach((partition, replica) -> sizes.merge(partition, replica.size(), Math::max));
+        return sizes;
+    }
+
+    Map<String, Uuid> ids() throws ExecutionException, InterruptedException {
+        Map<String, Uuid> ids = new HashMap<>();
+        admin().listTopics().listings().get().forEach(topic -> ids.put(topic.name(), topic.topicId()));
+        return ids;
     }
 
     /** Returns the names of consumer groups. {@link Groups} knows the other kinds too. */

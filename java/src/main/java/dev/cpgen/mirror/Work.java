@@ -24,4 +24,6 @@ public final class Work {
     public long rpoSeconds;
     public boolean isSourceLost;
     public boolean discardsUncopied;
+    /** The ranges of a {@link Waiver}. */
+    public List<String> discards = List.of();
 }

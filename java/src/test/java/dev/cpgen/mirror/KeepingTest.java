@@ -2,6 +2,7 @@ package dev.cpgen.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,9 +15,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Phaser;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** A copy keeps what its source keeps, and no step goes on where it does not. */
@@ -186,11 +192,11 @@ class KeepingTest extends TwoClusters {
     void failbackDeletesNoRecordThatTheOtherSideLacks() throws Exception {
         Work head = mirrored("back-head", "a1 b2 c3 d4", "c3 d4", "", SAME);
         String log = failback(head);
-        has(log, "back-head-0 may have no copy from offset 0 to 1");
-        has(log, "--discard-uncopied\nleft: 4");
+        has(log, "never copied: back-head-0 from offset 0 to 1");
+        has(log, "each --discard above\nleft: 4");
         head.discardsUncopied = true;
         log = failback(head);
-        has(log, "To discard: back-head-0");
+        has(log, "To discard: never copied: back-head-0");
         has(log, "left: 0");
 
         log = failback(mirrored("back-middle", "a1 b2 c3", "a1 c3", "", SAME));
@@ -213,15 +219,79 @@ class KeepingTest extends TwoClusters {
         has(failback(cleaned), "left: 0");
     }
 
+    private static void trim(String topic, long offset) throws Exception {
+        var before = Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(offset));
+        west.admin.deleteRecords(before).all().get();
+    }
+
     @Test
-    void moreKeysThanFitIntoMemoryAreComparedInParts() throws Exception {
-        mirrored("keys", "a1 b2 c3 d4 e5 f6 g7", "a1 c3 d4 f6 g7", COMPACT, COMPACT);
-        TopicPartition partition = new TopicPartition("keys", 0);
-        Fingerprint first =
-                Fingerprint.first(east.side.records(), Map.of(partition, 0L)).get(partition);
-        try (Comparison comparison = new Comparison(east.side, west.side, 2)) {
-            has(comparison.ofKeys(partition, first, new Syncs.Sync(6, 4)).toString(), "from offset 1 to 4");
+    void failbackAcceptsWhatWasCopiedAndItsOwnTopicGivesUp() throws Exception {
+        String week = "retention.ms=604800000";
+        String full = SAME + ";retention.bytes=10";
+        String roomy = SAME + ";retention.bytes=100000";
+        Map<String, String> settings = Map.of("old", week, "late", week, "crowded", full, "spacious", roomy);
+        for (String topic : settings.keySet()) {
+            mirrored(topic, "a1 b2 c89", "a1 b2 c89", settings.get(topic), settings.get(topic));
+            trim(topic, 2);
         }
+        has(failback(work("old")), "left: 0");
+        has(failback(work("crowded")), "left: 0");
+        has(failback(work("spacious")), "no longer there: spacious-0 from offset 0 to 1");
+        east.write(records("late", "d3"));
+        String log = failback(work("late"));
+        has(log, "never copied: late-0 from offset 3 to 3");
+        has(log, "left: 4");
+    }
+
+    private static List<String> ranges(String log) {
+        assertFalse(log.contains("--discard-uncopied"), log);
+        return List.of(log.replaceFirst("(?s).*?  --discard (\\S+).*", "$1").split(",", -1));
+    }
+
+    @Test
+    void aWaiverEndsAtWhatTheDrillHasPrinted() throws Exception {
+        Work work = mirrored("waived", "a1", "a1", "", SAME);
+        east.write(records("waived", "b2 c3"));
+        work.discards = ranges(failback(work));
+        east.write(records("waived", "d4"));
+        String log = failback(work);
+        has(log, "left: 4");
+        work.discards = ranges(log);
+        has(failback(work), "left: 0");
+
+        // The new topic has other records at the same offsets.
+        east.write(records("waived", "a1 x2 y3 z4"));
+        has(failback(work), "left: 4");
+    }
+
+    @Test
+    void readersWorkSideBySideReportProgressAndGoOnAfterAnError() throws Exception {
+        List<TopicPartition> partitions = Records.partitions(Map.of("unread", 2));
+        Readers<Integer> readers = new Readers<>(east.side, west.side, Duration.ofMillis(10));
+        Phaser both = new Phaser(2);
+        CompletableFuture<String> progress = new CompletableFuture<>();
+        PrintStream console = System.out;
+        System.setOut(new PrintStream(new ByteArrayOutputStream(), true, UTF_8) {
+            @Override
+            public void println(String line) {
+                progress.complete(line);
+            }
+        });
+        try {
+            assertThrows(
+                    ExecutionException.class,
+                    () -> readers.read(partitions, (partition, originals, copies) -> {
+                        both.arriveAndAwaitAdvance();
+                        if (partition.partition() == 0) return 1;
+                        throw new TimeoutException(progress.join());
+                    }));
+        } finally {
+            System.setOut(console);
+        }
+        has(progress.get(), "Compared 1 of 2 partitions");
+        assertEquals(
+                Map.of(partitions.get(0), 1, partitions.get(1), 2),
+                readers.read(partitions, (partition, originals, copies) -> 2));
     }
 
     @Test

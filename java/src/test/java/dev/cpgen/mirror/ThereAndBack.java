@@ -91,7 +91,9 @@ public final class ThereAndBack {
         for (String topic : List.of("later", "unsynced-later")) east.fill(topic);
         for (String topic : List.of("later", "unsynced-later", "unsynced-listed", "large")) west.awaitCopy(east, topic);
         TopicPartition orders = new TopicPartition("orders", 0);
-        System.out.println("seen: compressed " + (west.broker.side.size(orders) < 2 * east.broker.side.size(orders)));
+        System.out.println("seen: compressed "
+                + (west.broker.side.sizes().get(orders)
+                        < 2 * east.broker.side.sizes().get(orders)));
 
         west.failOver(east);
         east.mirror(west, "STOPPED");
