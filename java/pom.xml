@@ -106,6 +106,11 @@
         <includes><include>patterns.txt</include></includes>
         <targetPath>dev/cpgen/common</targetPath>
       </resource>
+      <resource>
+        <directory>../src/model/mirror</directory>
+        <includes><include>properties.tsv</include></includes>
+        <targetPath>dev/cpgen/mirror</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -171,8 +176,9 @@
                 <include>dev/cpgen/mirror/Guard*</include>
                 <include>dev/cpgen/mirror/Names*</include>
                 <include>dev/cpgen/mirror/Records*</include>
-                <include>dev/cpgen/mirror/Retention*</include>
                 <include>dev/cpgen/mirror/Syncs*</include>
+                <include>dev/cpgen/mirror/TopicRules*</include>
+                <include>dev/cpgen/mirror/properties.tsv</include>
                 <include>dev/cpgen/provision/**</include>
               </includes>
               <excludes>
@@ -219,7 +225,10 @@
                 <include>dev/cpgen/provision/kind/Server*</include>
                 <include>dev/cpgen/provision/state/**</include>
               </includes>
-              <excludes><exclude>dev/cpgen/mirror/CopyAdmin*</exclude></excludes>
+              <excludes>
+                <exclude>dev/cpgen/mirror/CopyAdmin*</exclude>
+                <exclude>dev/cpgen/mirror/Guard*</exclude>
+              </excludes>
             </configuration>
           </execution>
           <execution>
@@ -230,7 +239,13 @@
               <includes>
                 <include>dev/cpgen/mirror/Copies*</include>
                 <include>dev/cpgen/mirror/CopyAdmin*</include>
+                <include>dev/cpgen/mirror/Creation*</include>
+                <include>dev/cpgen/mirror/Limits*</include>
+                <include>dev/cpgen/mirror/Notes*</include>
                 <include>dev/cpgen/mirror/Retention*</include>
+                <include>dev/cpgen/mirror/Store*</include>
+                <include>dev/cpgen/mirror/TopicRules*</include>
+                <include>dev/cpgen/mirror/properties.tsv</include>
               </includes>
             </configuration>
           </execution>

@@ -25,7 +25,7 @@ fn jars() -> Vec<String> {
 fn no_jar_is_stale() {
     let line = |path: String| format!("{:x}  {path}", Sha256::digest(fs::read(project(&path)).expect("a file")));
     let now: BTreeSet<String> =
-        [files("java/src/main"), jars(), ["java/pom.xml", "src/passwords/patterns.txt"].map(str::to_owned).into()]
+        [files("java/src/main"), jars(), ["java/pom.xml", "src/passwords/patterns.txt", "src/model/mirror/properties.tsv"].map(str::to_owned).into()]
             .concat()
             .into_iter()
             .map(line)

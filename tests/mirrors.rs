@@ -198,6 +198,19 @@ fn the_values_own_only_the_properties_that_they_name_for_a_copy() {
 }
 
 #[test]
+fn a_declared_limit_on_timestamps_wins_with_a_warning() {
+    let with = |state: &str, kind: &str| {
+        json!({
+            "mirrors": { "old": { "syncTopicConfigs": false, "state": state } },
+            "topics": { "a": { "config": { "message.timestamp.type": kind } } },
+        })
+    };
+    assert_eq!(source_connector(with("running", "CreateTime"))["source.admin.cpgen.listed"], "a:message.timestamp.type");
+    let cases = [("running", "LogAppendTime"), ("running", "CreateTime"), ("stopped", "LogAppendTime")];
+    assert_eq!(cases.map(|(state, kind)| helps(with(state, kind)).len()), [1, 0, 0]);
+}
+
+#[test]
 fn shortening_copies_is_a_risk_once() {
     let folder = recipes();
     folder.write("keeps.yaml", OLD);

@@ -94,11 +94,11 @@ fn old_records_survive_failover_and_failback() {
     let compiled = finish(javac, b"");
     assert_eq!(compiled.code, 0, "{}", compiled.stderr);
     let expected = [
-        "west orders 9000 -1 10485760",
-        "west later 9000 -1 10485760",
-        "west unsynced-later 9000 -1 10485760",
-        "west unsynced-listed 9000 -1 10485760",
-        "west large 2 -1 10485760",
+        "west orders 9000 -1 2147483647",
+        "west later 9000 -1 2147483647",
+        "west unsynced-later 9000 -1 2147483647",
+        "west unsynced-listed 9000 -1 2147483647",
+        "west large 2 -1 2147483647",
         "compressed true",
         "emptied 0",
         "east orders 9000 -1 10485760",

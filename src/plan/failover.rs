@@ -94,7 +94,7 @@ fn over(mut draft: Draft, name: &str, is_source_lost: bool, afterwards: &str) ->
 
     let work = if is_source_lost { "reports the last copied records" } else { "sets the final offsets of the groups" };
     let about = format!(
-        "Schema Registry takes schemas again. A Job {work}, and fences the mirror: no apply starts it again. **Then start the consumers \
+        "Schema Registry takes schemas again. A Job {work}, gives the copies the limits of their sources, and fences the mirror: no apply starts it again. **Then start the consumers \
          on this platform, and then the producers.** Kafka Streams and ksqlDB must rebuild their state. {afterwards}"
     );
     let back = Back::Never(
@@ -107,7 +107,7 @@ fn over(mut draft: Draft, name: &str, is_source_lost: bool, afterwards: &str) ->
 }
 
 const DRILL_BACK: &str = "A Job lists the topics that the next stage empties, reads them on both platforms, and names the \
-                          records that the other one lacks. It changes nothing.";
+                          records that the other one lacks, or that could not be copied back. It changes nothing.";
 const EMPTY: &str = "A Job deletes the topics that the mirror will copy, with the offsets of their groups, and creates them again. The \
                      mirror starts at the beginning, so their records would otherwise be there twice.";
 

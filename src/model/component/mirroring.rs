@@ -9,7 +9,7 @@ use super::derived::{
     program_login, program_plan, program_workload,
 };
 use super::{Component, License};
-use crate::model::mirror::{Names, connector_names};
+use crate::model::mirror::{Names, connector_names, listed};
 use crate::model::resolved::{Context, DEPLOYMENT, Files, Instance, InstancePlan, STAGE_ROLE, SecretFiles};
 use crate::model::task::{MirrorStep, Task};
 
@@ -109,6 +109,7 @@ fn instance(
         let (_, server) = context.facts.connect.iter().find(|(own, _)| own == mirror.cluster().unwrap_or("connect"))?;
         let mut logins = SecretFiles::new("/etc/cpgen/logins");
         work["connect"] = server.for_program(&mut logins);
+        work["listed"] = listed(values, mirror).into();
         logins.mount("logins", &mut instance.storage);
     }
     config.text("mirror.json", format!("{work}\n"));

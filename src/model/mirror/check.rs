@@ -1,9 +1,10 @@
 //! Mirrors that cannot run, or that would damage their copies.
 
+use indexmap::IndexMap;
 use kube_verdict::source::{Finding, Findings, excerpt};
 
 use super::connectors::{FIXED, MARK, connector_names};
-use super::copies::{ADMIN_CLASS, takes_overrides};
+use super::copies::{ADMIN_CLASS, relaxed, takes_overrides};
 use super::names::{Names, problem};
 use super::{Mirror, MirrorState, check_clients};
 use crate::model::component::kafka;
@@ -168,11 +169,29 @@ fn check_copies(context: &Context, name: &str, mirror: &Mirror, findings: &mut F
     }
 }
 
+/// Warns of the declared properties of a copy that change or refuse timestamps. A limit on size fits the source's records.
+fn check_limits(
+    context: &Context,
+    path: &[&str],
+    config: &IndexMap<String, String>,
+    relaxed: &[(&str, &str)],
+    findings: &mut Findings,
+) {
+    for (property, open) in relaxed.iter().filter(|(property, _)| property.starts_with("message.timestamp.")) {
+        if config.get(*property).is_some_and(|value| value.trim() != *open) {
+            let sentence = format!("with `{property}`, this copy replaces or refuses the timestamps of its source");
+            let fix = "remove it while the mirror runs: a failover sets the value of the source";
+            context.warning(findings, "strict-copy", &[path, &["config", property]].concat(), sentence, fix);
+        }
+    }
+}
+
 /// Reports topics that two mirrors write to, or whose configuration a mirror and the Job would take from each other.
 fn check_owners(context: &Context, findings: &mut Findings) {
     let values = context.values;
     let running = values.mirrors.iter().filter(|(_, mirror)| mirror.is_running());
     let all: Vec<_> = running.map(|(name, mirror)| (name.as_str(), mirror, Names::of_topics(values, mirror))).collect();
+    let relaxed = relaxed();
     let matchers: Vec<_> = all.iter().map(|(.., names)| names.matcher()).collect();
     for (at, ((name, mirror, names), copies)) in all.iter().zip(&matchers).enumerate() {
         for ((other, _, theirs), also) in all.iter().zip(&matchers).take(at) {
@@ -185,13 +204,18 @@ fn check_owners(context: &Context, findings: &mut Findings) {
         }
         let of_teams = values.teams.iter().filter_map(|(team, own)| Some((vec!["teams", team], own.topics.as_ref()?)));
         for (scope, topics) in [(Vec::new(), &values.topics)].into_iter().chain(of_teams) {
-            for topic in topics.keys().filter(|topic| mirror.sync_topic_configs && copies(topic)) {
+            for (topic, own) in topics.iter().filter(|(topic, _)| copies(topic)) {
+                let path = [&scope[..], &["topics", topic]].concat();
+                if !mirror.sync_topic_configs {
+                    check_limits(context, &path, &own.config, &relaxed, findings);
+                    continue;
+                }
                 let sentence =
                     format!("the mirror `{name}` and the Job would overwrite each other's configuration of this topic");
                 let fix = format!(
                     "set `mirrors.{name}.syncTopicConfigs: false`, or remove the topic here or from the mirror"
                 );
-                context.error(findings, "two-owners", &[&scope[..], &["topics", topic]].concat(), sentence, fix);
+                context.error(findings, "two-owners", &path, sentence, fix);
             }
         }
         let has_schemas = !values.schemas.is_empty() || values.teams.values().any(|team| team.schemas.is_some());

@@ -13,17 +13,16 @@ pub(super) const ADMIN_CLASS: &str = "forwarding.admin.class";
 /// The property that lets the mirror shorten or compact copies that have records.
 pub(crate) const SHORTEN: &str = "source.admin.cpgen.shorten";
 
-/// The properties that a mirror sets on its copies, as in `Retention.PROPERTIES`.
-const KEPT: [&str; 8] = [
-    "cleanup.policy",
-    "retention.ms",
-    "retention.bytes",
-    "delete.retention.ms",
-    "min.compaction.lag.ms",
-    "max.compaction.lag.ms",
-    "max.message.bytes",
-    "compression.type",
-];
+/// Returns the columns of each topic property in the table that `TopicRules.java` reads too.
+fn rules() -> impl Iterator<Item = [&'static str; 5]> {
+    let rows = include_str!("properties.tsv").lines().filter(|line| !line.starts_with('#'));
+    rows.filter_map(|row| row.split('\t').collect::<Vec<_>>().try_into().ok())
+}
+
+/// Returns the properties that a copy has relaxed, each with the value that takes any record.
+pub(super) fn relaxed() -> Vec<(&'static str, &'static str)> {
+    rules().filter(|[_, _, value, ..]| *value != "-").map(|[property, _, value, ..]| (property, value)).collect()
+}
 
 /// A producer's default `buffer.memory`, which no record may exceed.
 const BUFFER: u64 = 32 << 20;
@@ -36,18 +35,20 @@ pub(super) fn properties(values: &Values, name: &str, mirror: &Mirror) -> Vec<(S
         ("target.admin.cpgen.target.of", name.to_owned()),
     ];
     all.extend(mirror.shorten_copies.then(|| (SHORTEN, "true".to_owned())));
-    all.extend((!mirror.sync_topic_configs).then(|| ("source.admin.cpgen.listed", listed(values, mirror))));
+    all.extend((!mirror.sync_topic_configs).then(|| ("source.admin.cpgen.listed", listed(values, mirror).join(","))));
     all.into_iter().map(|(key, value)| (key.to_owned(), value)).chain(producer(values, mirror)).collect()
 }
 
 /// Returns `TOPIC:PROPERTY` for each property of a copy that the values own.
-fn listed(values: &Values, mirror: &Mirror) -> String {
+pub(crate) fn listed(values: &Values, mirror: &Mirror) -> Vec<String> {
     let is_copy = Names::of_topics(values, mirror).matcher();
+    let set: Vec<&str> =
+        rules().filter(|[_, how, value, ..]| *how == "kept" || *value != "-").map(|[property, ..]| property).collect();
     let topics = values.topics.iter().chain(values.teams.values().flat_map(|team| team.topics.iter().flatten()));
     let of_topics = topics.filter(|(name, _)| is_copy(name)).flat_map(|(name, topic)| {
-        KEPT.iter().filter(|property| topic.config.contains_key(**property)).map(move |key| format!("{name}:{key}"))
+        set.iter().filter(|property| topic.config.contains_key(**property)).map(move |key| format!("{name}:{key}"))
     });
-    of_topics.collect::<Vec<_>>().join(",")
+    of_topics.collect()
 }
 
 /// Returns the settings for the producer of the copies. It checks the size of a record before it compresses it, so its limit

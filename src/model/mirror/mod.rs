@@ -20,7 +20,7 @@ use super::section::ExternalKafka;
 pub(crate) use check::check;
 pub(crate) use clients::check as check_clients;
 pub(crate) use connectors::{BYTES, ELIGIBLE, MARK, connector_names, expand};
-pub(crate) use copies::{SHORTEN, copy_matcher, equip_workers};
+pub(crate) use copies::{SHORTEN, copy_matcher, equip_workers, listed};
 pub(crate) use names::Names;
 
 /// A copy of another Kafka cluster. Topics keep their names.
@@ -44,7 +44,7 @@ pub struct Mirror {
     /// is read-only.
     pub schemas: bool,
     /// The copies follow the configuration of their source. `false`: `topics` may list them, and only retention, cleanup policy,
-    /// record size and compression follow, unless `topics` names them.
+    /// compression and the limits on records follow, unless `topics` names them.
     pub sync_topic_configs: bool,
     /// Copies that have records also follow a shorter retention or a compaction of their source, which deletes records. `false`:
     /// their retention only grows.

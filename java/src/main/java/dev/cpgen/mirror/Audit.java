@@ -3,18 +3,23 @@ package dev.cpgen.mirror;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 
 /**
  * Finds the records that emptying some topics would lose. A record is no gap if the other platform has it, or if it was copied
- * and the settings of its own topic give it up.
+ * and the settings of its own topic give it up. The same read finds the records that would stop their {@link Refill}.
  */
 final class Audit {
+    /** The first record of each partition on the other platform that its emptied topic would not take. */
+    final Set<String> refused = new ConcurrentSkipListSet<>();
+
     private final Side own;
     private final Side other;
     private final Readers<List<Gap>> readers;
@@ -31,24 +36,35 @@ final class Audit {
      * @param syncs the last offset syncs of the mirror that has copied them
      * @param areOriginals false if the topics have become copies since, so that the syncs are those of earlier topics
      */
-    List<Gap> gaps(Map<String, Integer> topics, Map<TopicPartition, Syncs.Sync> syncs, boolean areOriginals)
+    List<Gap> gaps(
+            Map<String, Integer> topics, Map<TopicPartition, Syncs.Sync> syncs, boolean areOriginals, Refill refill)
             throws ExecutionException, InterruptedException {
         List<TopicPartition> partitions = Records.partitions(topics);
         Map<TopicPartition, Long> ends = own.records().ends(partitions);
         Map<String, Retention> retention = own.retention(topics.keySet());
-        System.out.println("Comparing the records of " + syncs.size() + " partitions with the other platform.");
+        Map<String, Integer> theirs = other.records().topics();
+        theirs.keySet().retainAll(topics.keySet());
+        List<TopicPartition> read = Records.partitions(theirs);
+        // A topic that the other platform has deleted meanwhile has no copy.
+        syncs.keySet().retainAll(new HashSet<>(read));
+        System.out.println("Comparing the records of " + read.size() + " partitions with the other platform.");
         List<Gap> gaps = new ArrayList<>();
-        readers.read(syncs.keySet(), (partition, log, copies) -> {
-                    Syncs.Sync sync = syncs.get(partition);
-                    boolean isSynced = areOriginals && sync.source < ends.get(partition);
-                    Retention keeps = retention.get(partition.topic());
-                    var originals = new Originals(partition, log, 0, sync, isSynced, keeps, System::currentTimeMillis);
-                    return keeps.compacts()
-                            ? KeyComparison.gaps(originals, copies, Readers.KEYS)
-                            : Comparison.gaps(originals, copies);
-                })
-                .values()
-                .forEach(gaps::addAll);
+        Map<TopicPartition, List<Gap>> results = readers.read(read, (partition, log, there) -> {
+            Refill.Inspection copies = refill.inspect(partition.topic(), there);
+            List<Gap> found = List.of();
+            Syncs.Sync sync = syncs.get(partition);
+            if (sync != null) {
+                boolean isSynced = areOriginals && sync.source < ends.get(partition);
+                Retention keeps = retention.get(partition.topic());
+                var originals = new Originals(partition, log, 0, sync, isSynced, keeps, System::currentTimeMillis);
+                found = keeps.compacts()
+                        ? KeyComparison.gaps(originals, copies, Readers.KEYS)
+                        : Comparison.gaps(originals, copies);
+            }
+            copies.finish().ifPresent(why -> refused.add("the record of " + partition + " " + why));
+            return found;
+        });
+        results.values().forEach(gaps::addAll);
         // A range that reached beyond the end would also waive records that arrive later.
         gaps.forEach(gap -> gap.last = Math.min(gap.last, ends.get(gap.partition) - 1));
         removeDisplaced(gaps, retention);

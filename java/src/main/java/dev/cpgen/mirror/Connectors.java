@@ -47,6 +47,14 @@ final class Connectors {
         return groups;
     }
 
+    /** Returns `max.request.size` of the producer of the copies. One that only the workers know counts as unlimited. */
+    long largestRequest() throws IOException, InterruptedException {
+        JsonNode config = connect.send("GET", "/connectors/" + names.get(0) + "/config", null)
+                .good()
+                .body;
+        return config.path("producer.override.max.request.size").asLong(Long.MAX_VALUE);
+    }
+
     /** Lets the stopped source connector begin at the start of each partition. */
     void reset() throws IOException, InterruptedException {
         connect.send("DELETE", "/connectors/" + names.get(0) + "/offsets", null).good();

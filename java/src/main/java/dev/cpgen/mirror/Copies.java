@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -26,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the copies of a mirror the retention of their sources.
+ * Gives the copies of a mirror the retention of their sources, and relaxes their {@link Limits}.
  *
  * <p>A new or empty copy gets exactly that. A copy with records is never shortened or compacted, unless the mirror has
  * `shortenCopies`. A property that `topics` names stays as the values have it.
@@ -37,14 +39,16 @@ final class Copies {
     private static final int BATCH = 500;
 
     private final Admin target;
+    private final Notes notes;
     private final boolean mayShorten;
     /** False if users configure the copies, and so may have given an empty one a longer retention. */
     private final boolean isSynced;
     /** `TOPIC:PROPERTY` for each property that the values name. */
     private final Set<String> listed;
 
-    Copies(Admin target, Map<String, Object> settings) {
+    Copies(Admin target, Notes notes, Map<String, Object> settings) {
         this.target = target;
+        this.notes = notes;
         mayShorten = "true".equals(settings.get("cpgen.shorten"));
         isSynced = !settings.containsKey("cpgen.listed");
         listed = new HashSet<>(
@@ -59,22 +63,21 @@ final class Copies {
         return topics.stream().map(Copies::resource).collect(Collectors.toList());
     }
 
-    static List<List<String>> batches(Collection<String> topics) {
-        List<String> all = new ArrayList<>(topics);
-        List<List<String>> batches = new ArrayList<>();
+    static <T> List<List<T>> batches(Collection<T> topics) {
+        List<T> all = new ArrayList<>(topics);
+        List<List<T>> batches = new ArrayList<>();
         for (int at = 0; at < all.size(); at += BATCH) batches.add(all.subList(at, Math.min(all.size(), at + BATCH)));
         return batches;
     }
 
-    /** Returns the retention of each topic that exists and shows it. The drill names the others. */
-    static Map<String, Retention> readable(DescribeConfigsResult answers)
-            throws ExecutionException, InterruptedException {
-        Map<String, Retention> all = new TreeMap<>();
+    /** Returns the properties of each topic that exists and shows its retention. The drill names the others. */
+    static Map<String, Config> readable(DescribeConfigsResult answers) throws ExecutionException, InterruptedException {
+        Map<String, Config> all = new TreeMap<>();
         for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer :
                 answers.values().entrySet()) {
             try {
-                Retention retention = new Retention(answer.getValue().get());
-                if (retention.isKnown()) all.put(answer.getKey().name(), retention);
+                Config config = answer.getValue().get();
+                if (new Retention(config).isKnown()) all.put(answer.getKey().name(), config);
             } catch (ExecutionException error) {
                 if (error.getCause() instanceof AuthorizationException)
                     LOG.warn(
@@ -86,10 +89,20 @@ final class Copies {
         return all;
     }
 
-    /** Returns the properties that the copy of each source should have. */
-    Map<String, Map<String, String>> wanted(Map<String, Retention> sources)
+    static <T> Map<String, T> each(Map<String, Config> topics, Function<Config, T> view) {
+        Map<String, T> all = new TreeMap<>();
+        topics.forEach((topic, config) -> all.put(topic, view.apply(config)));
+        return all;
+    }
+
+    /** Returns the properties that MirrorMaker should give the copy of each source. */
+    Map<String, Map<String, String>> wanted(Map<String, Config> sources)
             throws ExecutionException, InterruptedException {
-        return wanted(sources, readable(target.describeConfigs(resources(sources.keySet()))));
+        Map<String, Config> copies = readable(target.describeConfigs(resources(sources.keySet())));
+        Map<String, Map<String, String>> wanted = wanted(each(sources, Retention::new), each(copies, Retention::new));
+        // Its sync would race with `correct`.
+        copies.keySet().forEach(topic -> wanted.get(topic).keySet().removeAll(TopicRules.RELAXED.keySet()));
+        return wanted;
     }
 
     private Map<String, Map<String, String>> wanted(Map<String, Retention> sources, Map<String, Retention> copies)
@@ -149,28 +162,67 @@ final class Copies {
     }
 
     /** Changes the existing copies of these sources where they differ. */
-    void correct(Map<String, Retention> sources) throws ExecutionException, InterruptedException {
-        Map<String, Retention> copies = readable(target.describeConfigs(resources(sources.keySet())));
-        Map<String, Map<String, String>> wanted = wanted(sources, copies);
-        Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
-        copies.forEach((topic, copy) -> wanted.get(topic).forEach((property, value) -> {
-            if (value.equals(copy.values.get(property))) return;
-            LOG.info("The copy of topic {} gets {}={}, and had {}", topic, property, value, copy.values.get(property));
-            changes.computeIfAbsent(resource(topic), none -> new ArrayList<>())
-                    .add(new AlterConfigOp(new ConfigEntry(property, value), AlterConfigOp.OpType.SET));
-        }));
-        for (Map.Entry<ConfigResource, KafkaFuture<Void>> answer :
-                target.incrementalAlterConfigs(changes).values().entrySet()) {
-            try {
-                answer.getValue().get();
-            } catch (ExecutionException error) {
-                // A topic that the brokers refuse to change must not hold up the others. The drill names it.
-                if (error.getCause() instanceof RetriableException) throw error;
-                LOG.error(
-                        "The copy of topic {} may keep less than its source",
-                        answer.getKey().name(),
-                        error.getCause());
+    void correct(Map<String, Config> sources) throws ExecutionException, InterruptedException {
+        Map<String, Config> configs = readable(target.describeConfigs(resources(sources.keySet())));
+        Map<String, Retention> copies = each(configs, Retention::new);
+        Map<String, Map<String, String>> changes = wanted(each(sources, Retention::new), copies);
+        changes.keySet().retainAll(copies.keySet());
+        changes.forEach((topic, wanted) ->
+                wanted.entrySet().removeAll(copies.get(topic).values.entrySet()));
+        change(changes);
+        relax(each(sources, Limits::of), each(configs, Limits::of));
+    }
+
+    private void relax(Map<String, Limits> sources, Map<String, Limits> copies)
+            throws ExecutionException, InterruptedException {
+        Map<String, Limits> former = new HashMap<>(copies);
+        former.entrySet().removeIf(copy -> !copy.getValue().stampsByItself() || isListed(copy.getKey(), Limits.TYPE));
+        try {
+            notes.write(Notes.FORMER, former);
+            notes.write(Notes.SOURCE, sources);
+        } catch (ExecutionException | KafkaException error) {
+            LOG.error("The limits of the sources are not stored, so only a planned failover can restore them", error);
+        }
+        // A policy may refuse one property, and take the others.
+        for (String property : TopicRules.RELAXED.keySet()) {
+            Map<String, Map<String, String>> changes = new TreeMap<>();
+            copies.forEach((topic, copy) ->
+                    changes.put(topic, copy.relaxing(name -> !name.equals(property) || isListed(topic, name))));
+            change(changes);
+        }
+    }
+
+    private void change(Map<String, Map<String, String>> changes) throws ExecutionException, InterruptedException {
+        changes.values().removeIf(Map::isEmpty);
+        changes.forEach((topic, wanted) -> LOG.info("The copy of topic {} gets {}", topic, wanted));
+        // A topic that the brokers refuse to change must not hold up the others. The drill names it.
+        alter(target, changes)
+                .forEach((topic, error) -> LOG.error("The copy of topic {} cannot be changed", topic, error));
+    }
+
+    /** Sets properties of topics, or resets those that are null. Returns why the brokers refuse some for good. */
+    static Map<String, Throwable> alter(Admin admin, Map<String, Map<String, String>> changes)
+            throws ExecutionException, InterruptedException {
+        Map<String, Throwable> refused = new TreeMap<>();
+        for (List<String> batch : batches(changes.keySet())) {
+            Map<ConfigResource, Collection<AlterConfigOp>> request = new HashMap<>();
+            for (String topic : batch)
+                changes.get(topic)
+                        .forEach((property, value) -> request.computeIfAbsent(
+                                        resource(topic), none -> new ArrayList<>())
+                                .add(new AlterConfigOp(
+                                        new ConfigEntry(property, value),
+                                        value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET)));
+            for (Map.Entry<ConfigResource, KafkaFuture<Void>> answer :
+                    admin.incrementalAlterConfigs(request).values().entrySet()) {
+                try {
+                    answer.getValue().get();
+                } catch (ExecutionException error) {
+                    if (error.getCause() instanceof RetriableException) throw error;
+                    refused.put(answer.getKey().name(), error.getCause());
+                }
             }
         }
+        return refused;
     }
 }

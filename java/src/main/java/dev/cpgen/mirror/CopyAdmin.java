@@ -1,22 +1,23 @@
 package dev.cpgen.mirror;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsResult;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsResult;
 import org.apache.kafka.clients.admin.ForwardingAdmin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicCollection;
@@ -36,7 +37,9 @@ import org.apache.kafka.common.errors.InterruptException;
  *       refresh, also if it syncs no configuration.
  * </ol>
  *
- * If the copies cannot be asked, the call fails, and MirrorMaker tries again at its next refresh.
+ * The client of the target relaxes new copies in `createTopics`, because MirrorMaker would drop the timestamp type.
+ *
+ * <p>If the copies cannot be asked, the call fails, and MirrorMaker tries again at its next refresh.
  */
 public final class CopyAdmin extends ForwardingAdmin {
     /** The client of each side has the name of the mirror in one of these. */
@@ -47,8 +50,11 @@ public final class CopyAdmin extends ForwardingAdmin {
     /** The settings of the target by mirror. MirrorMaker gives each client only its own, and makes both before it calls one. */
     private static final Map<Object, Map<String, Object>> TARGETS = new ConcurrentHashMap<>();
 
+    private static final int LEAST_SEGMENT = 1 << 20;
+
     private final Map<String, Object> settings;
     private Admin target;
+    private Notes notes;
 
     public CopyAdmin(Map<String, Object> settings) {
         super(settings);
@@ -61,8 +67,11 @@ public final class CopyAdmin extends ForwardingAdmin {
             Map<String, Object> client = new HashMap<>(TARGETS.get(settings.get(SOURCE_OF)));
             client.put("client.id", "cpgen-copies-" + settings.get(SOURCE_OF));
             target = Admin.create(client);
+            // MirrorMaker waits a minute for its first call.
+            client.put("max.block.ms", "10000");
+            notes = new Notes(new Store(target, client), settings.get(SOURCE_OF).toString());
         }
-        return new Copies(target, settings);
+        return new Copies(target, notes, settings);
     }
 
     @Override
@@ -88,11 +97,37 @@ public final class CopyAdmin extends ForwardingAdmin {
     }
 
     private static Config with(Config config, Map<String, String> wanted) {
-        List<ConfigEntry> entries = config.entries().stream()
-                .filter(entry -> !wanted.containsKey(entry.name()))
-                .collect(Collectors.toCollection(ArrayList::new));
-        wanted.forEach((name, value) -> entries.add(new ConfigEntry(name, value)));
-        return new Config(entries);
+        Map<String, ConfigEntry> entries = new HashMap<>();
+        config.entries().forEach(entry -> entries.put(entry.name(), entry));
+        TopicRules.WITHHELD.forEach(entries::remove);
+        TopicRules.KEPT.forEach(entries::remove);
+        for (String name : TopicRules.RAISED) {
+            ConfigEntry entry = entries.get(name);
+            if (entry == null
+                    || entry.value() == null
+                    || Long.parseLong(entry.value().strip()) >= LEAST_SEGMENT) continue;
+            entries.put(name, new ConfigEntry(name, Integer.toString(LEAST_SEGMENT)));
+        }
+        wanted.forEach((name, value) -> entries.put(name, new ConfigEntry(name, value)));
+        return new Config(entries.values());
+    }
+
+    @Override
+    public CreateTopicsResult createTopics(Collection<NewTopic> topics, CreateTopicsOptions options) {
+        // MirrorMaker creates the topic of its offset syncs with this client too.
+        if (!settings.containsKey(TARGET_OF)
+                || topics.stream().anyMatch(one -> one.name().startsWith("mm2-offset-syncs.")))
+            return super.createTopics(topics, options);
+        Map<String, KafkaFuture<CreateTopicsResult.TopicMetadataAndConfig>> answers = new HashMap<>();
+        run(() -> {
+            Creation creation = new Creation(super::createTopics, topics, (topic, property) -> false);
+            // MirrorMaker only asks whether each has worked.
+            for (List<NewTopic> batch : Creation.batches(creation.topics.values()))
+                super.createTopics(batch, options)
+                        .values()
+                        .forEach((topic, answer) -> answers.put(topic, answer.thenApply(none -> null)));
+        });
+        return new CreateTopicsResult(answers) {};
     }
 
     private interface Call {
@@ -103,7 +138,7 @@ public final class CopyAdmin extends ForwardingAdmin {
         try {
             call.run();
         } catch (ExecutionException error) {
-            throw new KafkaException("The retention of the copies cannot be compared", error.getCause());
+            throw new KafkaException("The properties of the copies cannot be compared", error.getCause());
         } catch (InterruptedException stop) {
             throw new InterruptException(stop);
         }

@@ -71,7 +71,14 @@ final class Failback {
             List<String> shorter = shorter(topics.keySet());
             if (work.discardsUncopied) shorter.forEach(shortfall -> System.out.println("WARNING: " + shortfall));
             else Steps.refuse(shorter, NOT_NOW + ". Give these topics the same retention on both platforms");
-            judge(audit.gaps(topics, syncs, !isCopy()));
+            Refill refill = new Refill(work, source, target, topics.keySet());
+            Steps.refuse(refill.reasons, NOT_NOW + ", because these topics would not come back");
+            List<Gap> gaps = audit.gaps(topics, syncs, !isCopy(), refill);
+            Steps.refuse(
+                    new ArrayList<>(audit.refused),
+                    NOT_NOW + ", because the mirror could not copy these records of the other platform. Change the"
+                            + " property, remove it from `topics` until the failover, or exclude the topic");
+            judge(gaps);
             return List.of();
         });
         System.out.println("To empty: " + (topics.isEmpty() ? "nothing" : String.join(", ", topics.keySet())));
@@ -132,7 +139,6 @@ final class Failback {
         Map<TopicPartition, Syncs.Sync> syncs =
                 isReplaced ? new Syncs(successor.get()).read(source.records()) : new HashMap<>();
         syncs.keySet().retainAll(partitions);
-        syncs.keySet().retainAll(new HashSet<>(Records.partitions(source.topics(work.topics))));
         return syncs;
     }
 
@@ -164,7 +170,7 @@ final class Failback {
     /** Empties exactly what the drill has checked, and only if that has not changed since. */
     void empty() throws InterruptedException {
         Set<String> names = drill().keySet();
-        Recreation recreation = new Recreation(target, Names.definitionsTopic(work.name));
+        Recreation recreation = new Recreation(target, work);
         Check.insist(() -> {
             recreation.prepare(names);
             new Connectors(work).reset();

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.common.TopicPartition;
 
 /** The target of a mirror takes the place of its source. */
@@ -84,12 +85,20 @@ final class Failover {
             if (fenced.isPresent()) return List.of();
             List<String> reasons = new Connectors(work).notIn("STOPPED");
             if (!reasons.isEmpty()) return reasons;
+            Map<String, Config> sources = new HashMap<>();
             if (work.isSourceLost) new Loss(work, target).printRecords();
-            else setOffsets(whole("Apply the values with `state: running`, and fail over again"));
+            else {
+                Copy copy = whole("Apply the values with `state: running`, and fail over again");
+                setOffsets(copy);
+                sources.putAll(source.configs(copy.topics.keySet()));
+            }
+            Check.insist(() -> new Restoration(work, target).run(sources));
             target.fence(work.name);
             System.out.println("Start the consumers on this platform, and then the producers.");
             return List.of();
         });
+        // Brokers may forbid deletions, and the failover is complete without this one.
+        Check.await(target.deletion(Set.of(Notes.topic(work.name))), Duration.ofSeconds(10));
     }
 
     private void setOffsets(Copy copy) throws ExecutionException, InterruptedException {

@@ -42,6 +42,12 @@ final class Parity {
         Map<String, Retention> copies = target.retention(copy.topics.keySet());
         List<String> reasons = new ArrayList<>();
         originals.forEach((topic, original) -> reasons.addAll(differences(topic, original, copies.get(topic))));
+        target.configs(copy.topics.keySet()).forEach((topic, config) -> {
+            Set<String> strict = Limits.of(config).relaxing(property -> false).keySet();
+            if (!strict.isEmpty())
+                notes.add("the copy of topic " + topic + " can refuse or change records, by "
+                        + String.join(", ", strict));
+        });
         Map<TopicPartition, Fingerprint> firsts = firstKept(copy, originals);
         Map<TopicPartition, Fingerprint> lacking = lackingLast(copy, firsts, originals);
         Set<TopicPartition> found = Fingerprint.find(target.records(), firsts).keySet();

@@ -17,11 +17,11 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.config.ConfigResource;
 
-/** Deletes topics and creates them again, empty. Their definitions wait in a topic, so that a kill loses none. */
+/** Deletes topics and creates them again, empty and relaxed. Their definitions wait in a topic, so that a kill loses none. */
 final class Recreation {
     private static final int FORMAT = 1;
 
@@ -34,23 +34,54 @@ final class Recreation {
         public Map<String, String> config = new TreeMap<>();
 
         private boolean isLike(Definition other) {
-            return partitions == other.partitions && replicas == other.replicas && config.equals(other.config);
+            return partitions == other.partitions && replicas == other.replicas && fixed().equals(other.fixed());
+        }
+
+        private Map<String, String> fixed() {
+            Map<String, String> fixed = new TreeMap<>(config);
+            fixed.keySet().removeAll(TopicRules.RELAXED.keySet());
+            return fixed;
+        }
+
+        private NewTopic request(String name) {
+            return new NewTopic(name, partitions, replicas).configs(config);
         }
     }
 
     private final Side side;
+    private final Work work;
     private final String store;
     private final Map<String, Definition> definitions = new TreeMap<>();
     /** Deleting by id spares a topic that has taken the name since. */
     private final Set<Uuid> doomed = new HashSet<>();
 
-    Recreation(Side side, String store) {
+    Recreation(Side side, Work work) {
         this.side = side;
-        this.store = store;
+        this.work = work;
+        store = Names.definitionsTopic(work.name);
+    }
+
+    /** Returns how these topics would be created again, before they are relaxed. */
+    List<NewTopic> preview(Set<String> names) throws ExecutionException, InterruptedException, IOException {
+        load(names);
+        return names.stream().map(name -> definitions.get(name).request(name)).collect(Collectors.toList());
     }
 
     /** Stores the definitions of these topics, and takes over those that an interrupted run has deleted. */
     void prepare(Set<String> names) throws ExecutionException, InterruptedException, IOException {
+        side.store().write(store, load(names));
+        Map<String, Limits> former = new TreeMap<>();
+        definitions.forEach((name, one) -> {
+            Limits limits = new Limits();
+            limits.values.put(Limits.TYPE, one.config.get(Limits.TYPE));
+            limits.own.add(Limits.TYPE);
+            if (one.config.containsKey(Limits.TYPE) && limits.stampsByItself()) former.put(name, limits);
+        });
+        new Notes(side.store(), work.name).write(Notes.FORMER, former);
+    }
+
+    /** Returns the definitions that are not stored yet. */
+    private Map<String, String> load(Set<String> names) throws ExecutionException, InterruptedException, IOException {
         side.stored(store).forEach((name, json) -> definitions.put(name, parse(name, json)));
         Map<String, String> changed = new TreeMap<>();
         doomed.clear();
@@ -64,7 +95,7 @@ final class Recreation {
         // A topic that exists and is not asked for stays as it is.
         Set<String> existing = side.records().topics().keySet();
         definitions.keySet().removeIf(name -> existing.contains(name) && !names.contains(name));
-        side.store(store, changed);
+        return changed;
     }
 
     /** Returns the number of topics. */
@@ -80,7 +111,8 @@ final class Recreation {
                 .map(TopicListing::topicId)
                 .filter(doomed::contains)
                 .collect(Collectors.toList());
-        side.admin().deleteTopics(TopicCollection.ofTopicIds(left)).all().get();
+        for (List<Uuid> batch : Copies.batches(left))
+            side.admin().deleteTopics(TopicCollection.ofTopicIds(batch)).all().get();
         return left.isEmpty() ? List.of() : List.of("deleting " + left.size() + " topics");
     }
 
@@ -88,10 +120,14 @@ final class Recreation {
         Set<String> existing = side.records().topics().keySet();
         List<NewTopic> missing = new ArrayList<>();
         definitions.forEach((name, one) -> {
-            if (!existing.contains(name))
-                missing.add(new NewTopic(name, one.partitions, one.replicas).configs(one.config));
+            if (!existing.contains(name)) missing.add(one.request(name));
         });
-        side.admin().createTopics(missing).all().get();
+        Creation creation = new Creation(side.admin()::createTopics, missing, work::isListed);
+        // A topic that the brokers refuse must not hold up the others.
+        List<KafkaFuture<Void>> answers = new ArrayList<>();
+        for (List<NewTopic> batch : Creation.batches(creation.topics.values()))
+            answers.add(side.admin().createTopics(batch).all());
+        for (KafkaFuture<Void> answer : answers) answer.get();
         if (!missing.isEmpty()) return List.of("creating " + missing.size() + " topics");
         List<String> foreign = new ArrayList<>();
         describe(definitions.keySet()).forEach((name, now) -> {
@@ -104,12 +140,9 @@ final class Recreation {
     private Map<String, Definition> describe(Set<String> names) throws ExecutionException, InterruptedException {
         Map<String, TopicDescription> topics =
                 side.admin().describeTopics(names).allTopicNames().get();
-        List<ConfigResource> resources = names.stream()
-                .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
-                .collect(Collectors.toList());
         Map<String, Definition> all = new TreeMap<>();
-        side.admin().describeConfigs(resources).all().get().forEach((resource, config) -> {
-            TopicDescription topic = topics.get(resource.name());
+        side.configs(names).forEach((name, config) -> {
+            TopicDescription topic = topics.get(name);
             Definition one = new Definition();
             one.format = FORMAT;
             one.id = topic.topicId().toString();

@@ -8,22 +8,17 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 
 /** What a topic keeps: its effective properties, whether it has set them or inherits them from its brokers. Pure. */
-public final class Retention {
+final class Retention {
     static final String POLICY = "cleanup.policy";
     static final String TIME = "retention.ms";
     static final String BYTES = "retention.bytes";
     static final String RECORD_SIZE = "max.message.bytes";
     static final long UNLIMITED = Long.MAX_VALUE;
 
-    private static final String COMPRESSION = "compression.type";
     private static final String TOMBSTONE_TIME = "delete.retention.ms";
     private static final String MIN_LAG = "min.compaction.lag.ms";
     /** Kafka refuses one below the minimum, so it has to follow. */
     private static final String MAX_LAG = "max.compaction.lag.ms";
-
-    /** The properties that a mirror sets on its copies. `KEPT` in src/model/mirror/copies.rs has the same. */
-    public static final List<String> PROPERTIES =
-            List.of(POLICY, TIME, BYTES, TOMBSTONE_TIME, MIN_LAG, MAX_LAG, RECORD_SIZE, COMPRESSION);
 
     /** Servers that only speak Kafka's protocol may show just some of the properties. */
     final Map<String, String> values = new TreeMap<>();
@@ -34,7 +29,8 @@ public final class Retention {
 
     Retention(Config config) {
         for (ConfigEntry entry : config.entries())
-            if (PROPERTIES.contains(entry.name()) && entry.value() != null) values.put(entry.name(), entry.value());
+            if (TopicRules.KEPT.contains(entry.name()) && entry.value() != null)
+                values.put(entry.name(), entry.value());
     }
 
     boolean isKnown() {

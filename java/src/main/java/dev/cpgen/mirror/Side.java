@@ -16,18 +16,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** The source or the target of a mirror. Its clients are made when they are needed, because that fails while it is away. */
 final class Side {
@@ -77,14 +72,19 @@ final class Side {
         return ends;
     }
 
-    /** Returns the effective retention of these topics. */
-    Map<String, Retention> retention(Set<String> topics) throws ExecutionException, InterruptedException {
-        Map<String, Retention> all = new TreeMap<>();
+    Map<String, Config> configs(Set<String> topics) throws ExecutionException, InterruptedException {
+        Map<String, Config> all = new TreeMap<>();
         for (List<String> batch : Copies.batches(topics))
             admin().describeConfigs(Copies.resources(batch))
                     .all()
                     .get()
-                    .forEach((topic, config) -> all.put(topic.name(), new Retention(config)));
+                    .forEach((topic, config) -> all.put(topic.name(), config));
+        return all;
+    }
+
+    /** Returns the effective retention of these topics. */
+    Map<String, Retention> retention(Set<String> topics) throws ExecutionException, InterruptedException {
+        Map<String, Retention> all = Copies.each(configs(topics), Retention::new);
         for (String topic : topics)
             if (!all.get(topic).isKnown())
                 throw new Refusal("The brokers at " + client.get("bootstrap.servers")
@@ -152,30 +152,14 @@ final class Side {
 
     /** Notes for good that this cluster has taken over. */
     void fence(String mirror) throws ExecutionException, InterruptedException {
-        store(Names.fenceTopic(mirror), Map.of("promoted", "{\"format\":1}"));
+        store().write(Names.fenceTopic(mirror), Map.of("promoted", "{\"format\":1}"));
     }
 
-    /** Writes keys and values to a compacted topic, which it creates if needed. */
-    void store(String topic, Map<String, String> values) throws ExecutionException, InterruptedException {
-        if (!records().topics().containsKey(topic)) {
-            short replicas =
-                    (short) Math.min(3, admin().describeCluster().nodes().get().size());
-            NewTopic compacted = new NewTopic(topic, 1, replicas).configs(Map.of("cleanup.policy", "compact"));
-            admin().createTopics(List.of(compacted)).all().get();
-        }
-        Properties own = new Properties();
-        own.putAll(client);
-        // A first write to a new partition can be refused for a moment, and a repeated one does no harm.
-        own.put("enable.idempotence", "false");
-        try (KafkaProducer<String, String> producer =
-                new KafkaProducer<>(own, new StringSerializer(), new StringSerializer())) {
-            List<Future<RecordMetadata>> answers = new ArrayList<>();
-            values.forEach((key, value) -> answers.add(producer.send(new ProducerRecord<>(topic, key, value))));
-            for (Future<RecordMetadata> answer : answers) answer.get();
-        }
+    Store store() {
+        return new Store(admin(), client);
     }
 
-    /** Returns the last value of each key that {@link #store} has written to a topic. */
+    /** Returns the last value of each key that a {@link Store} has written to a topic. */
     Map<String, String> stored(String topic) {
         Map<String, String> values = new TreeMap<>();
         if (!records().topics().containsKey(topic)) return values;
@@ -189,11 +173,15 @@ final class Side {
 
     /** Returns when none of these topics exists. */
     void delete(Set<String> topics) throws InterruptedException {
-        Check.insist(() -> {
+        Check.insist(deletion(topics));
+    }
+
+    Check deletion(Set<String> topics) {
+        return () -> {
             Set<String> left = new TreeSet<>(topics);
             left.retainAll(records().topics().keySet());
             admin().deleteTopics(left).all().get();
             return left.isEmpty() ? List.of() : List.of("deleting " + String.join(", ", left));
-        });
+        };
     }
 }

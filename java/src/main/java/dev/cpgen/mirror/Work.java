@@ -2,6 +2,7 @@ package dev.cpgen.mirror;
 
 import dev.cpgen.provision.state.Endpoint;
 import java.util.List;
+import java.util.Set;
 
 /** What a pod has to do for a mirror: `mirror.json`, which cpgen renders beside the jar that reads it. */
 public final class Work {
@@ -26,4 +27,10 @@ public final class Work {
     public boolean discardsUncopied;
     /** The ranges of a {@link Waiver}. */
     public List<String> discards = List.of();
+    /** `TOPIC:PROPERTY` for each property of a copy that the values name. */
+    public Set<String> listed = Set.of();
+
+    boolean isListed(String topic, String property) {
+        return listed.contains(topic + ":" + property);
+    }
 }

@@ -112,8 +112,10 @@ final class Broker implements AutoCloseable {
 
     /** Returns the effective values of some properties of a topic. */
     String properties(String topic, String... names) throws ExecutionException, InterruptedException {
-        Map<String, String> values = side.retention(Set.of(topic)).get(topic).values;
-        return String.join(" ", List.of(names).stream().map(values::get).toList());
+        var config = side.configs(Set.of(topic)).get(topic);
+        return String.join(
+                " ",
+                List.of(names).stream().map(name -> config.get(name).value()).toList());
     }
 
     @Override

@@ -61,8 +61,8 @@ class FailbackTest {
         broker.close();
     }
 
-    /** Empties the topics that begin with the name of the mirror. */
-    private static void empty(String mirror, Callable<?> between) throws InterruptedException {
+    /** The mirror has the topics that begin with its name. */
+    private static Work work(String mirror) {
         Work work = new Work();
         work.name = mirror;
         work.topics = new Names();
@@ -72,8 +72,12 @@ class FailbackTest {
         work.connect = new Endpoint();
         work.connect.url = "http://127.0.0.1:" + connect.getAddress().getPort();
         work.discardsUncopied = true;
+        return work;
+    }
+
+    private static void empty(String mirror, Callable<?> between) throws InterruptedException {
         meanwhile = between;
-        new Failback(work, side, side, Duration.ofSeconds(1)).empty();
+        new Failback(work(mirror), side, side, Duration.ofSeconds(1)).empty();
     }
 
     /** Creates a topic with one record. */
@@ -85,7 +89,7 @@ class FailbackTest {
     }
 
     private static Void write(String topic) throws Exception {
-        side.store(topic, Map.of("key", "value"));
+        side.store().write(topic, Map.of("key", "value"));
         return null;
     }
 
@@ -116,7 +120,7 @@ class FailbackTest {
         Set<String> topics = Set.of("kill-gone", "kill-back");
         for (String topic : topics) create(topic, 3, "-1");
         // The first run ends behind its deletion, and a client creates one topic anew.
-        new Recreation(side, Names.definitionsTopic("kill")).prepare(topics);
+        new Recreation(side, work("kill")).prepare(topics);
         side.delete(topics);
         create("kill-back", 1, "86400000");
 
@@ -126,9 +130,22 @@ class FailbackTest {
     }
 
     @Test
+    void definitionsOfTheFirstFormatComeBackRelaxed() throws Exception {
+        String stored = """
+                {"config":{"message.timestamp.before.max.ms":"5","message.timestamp.type":"LogAppendTime",\
+                "retention.ms":"-1"},"format":1,"id":"eojffXEiJXlsuG6QB6v77w","partitions":2,"replicas":1}""";
+        side.store().write(Names.definitionsTopic("first"), Map.of("first-a", stored));
+        empty("first", () -> null);
+        assertEquals("2 -1 0", state("first-a"));
+        assertEquals("CreateTime " + Long.MAX_VALUE, broker.properties("first-a", Limits.TYPE, Limits.BEFORE));
+        String note = side.stored(Notes.topic("first")).get(Notes.FORMER + "first-a");
+        assertEquals("LogAppendTime", Notes.parse(note).get(Limits.TYPE));
+    }
+
+    @Test
     void aSlowRunSparesWhatWasCopiedAfterAFastOne() throws Exception {
         create("twice-a", 1, "-1");
-        Recreation slow = new Recreation(side, Names.definitionsTopic("twice"));
+        Recreation slow = new Recreation(side, work("twice"));
         slow.prepare(Set.of("twice-a"));
         empty("twice", () -> null);
         write("twice-a");
@@ -140,7 +157,7 @@ class FailbackTest {
     @Test
     void definitionsOfAnotherFormatStopTheRun() throws Exception {
         create("newer-a", 1, "-1");
-        side.store(Names.definitionsTopic("newer"), Map.of("newer-a", "{\"format\":2}"));
+        side.store().write(Names.definitionsTopic("newer"), Map.of("newer-a", "{\"format\":2}"));
         assertThrows(Refusal.class, () -> empty("newer", () -> null));
         assertEquals("1 -1 1", state("newer-a"));
     }

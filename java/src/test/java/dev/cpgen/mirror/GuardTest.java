@@ -160,13 +160,14 @@ class GuardTest extends TwoClusters {
 
     @Test
     void theJobLeavesWhatTheMirrorHasSetOnAListedCopy() throws Exception {
-        west.create("listed", 1, "retention.ms=-1", "max.message.bytes=5000000", "segment.ms=3600000");
+        west.create("listed", 1, "retention.ms=-1", "max.message.bytes=5000000", "segment.ms=3600000", Limits.AFTER + "=" + Long.MAX_VALUE, Limits.BEFORE + "=5");
         Topic topic = new Topic();
         topic.copy = true;
         State wanted = new State();
         wanted.topics.put("listed", topic);
         String log = round(wanted);
         assertTrue(log.contains("segment.ms 3600000 to default"), log);
-        assertFalse(log.contains("FAILED") || log.contains("max.message.bytes"), log);
+        assertFalse(log.contains("FAILED") || log.contains("max.message.bytes") || log.contains(Limits.AFTER), log);
+        assertTrue(log.contains(Limits.BEFORE + " 5 to default"), log);
     }
 }

@@ -11,7 +11,6 @@ import dev.cpgen.operations.Check;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,15 +28,7 @@ import org.junit.jupiter.api.Test;
 class KeepingTest extends TwoClusters {
     private static final String SAME = "retention.ms=-1;max.message.bytes=5000000";
     private static final String COMPACT = "cleanup.policy=compact;max.message.bytes=5000000";
-    private static final String[] SHOWN = {Retention.POLICY, Retention.TIME, Retention.BYTES, Retention.RECORD_SIZE};
-
-    /** Makes both clients as MirrorMaker does, and returns that of the source. */
-    private static CopyAdmin sourceAdmin(Map<String, Object> more) {
-        new CopyAdmin(Map.of("bootstrap.servers", west.address, "cpgen.target.of", "test")).close();
-        Map<String, Object> settings = new HashMap<>(more);
-        settings.putAll(Map.of("bootstrap.servers", east.address, "cpgen.source.of", "test"));
-        return new CopyAdmin(settings);
-    }
+    private static final String[] SHOWN = {Retention.POLICY, Retention.TIME, Retention.BYTES};
 
     /** Lets the mirror refresh a topic, and expects these properties of its copy. */
     private static void refreshes(String topic, Map<String, Object> settings, String expected) throws Exception {
@@ -85,20 +76,20 @@ class KeepingTest extends TwoClusters {
     void aCopyWithRecordsIsShortenedOrCompactedOnlyIfTheMirrorMay() throws Exception {
         Map<String, Object> may = Map.of("cpgen.shorten", "true");
         mirrored("grows", "a89", "a89", "", "retention.bytes=1000");
-        refreshes("grows", Map.of(), "delete -1 -1 5000000");
+        refreshes("grows", Map.of(), "delete -1 -1");
         mirrored("shrinks", "a89", "a89", "retention.ms=200000000;retention.bytes=1000", "");
-        refreshes("shrinks", Map.of(), "delete 604800000 -1 5000000");
-        refreshes("shrinks", may, "delete 200000000 1000 5000000");
+        refreshes("shrinks", Map.of(), "delete 604800000 -1");
+        refreshes("shrinks", may, "delete 200000000 1000");
         mirrored("compacts", "a89", "a89", "cleanup.policy=compact;retention.ms=5", "");
-        refreshes("compacts", Map.of(), "delete -1 -1 5000000");
-        refreshes("compacts", may, "compact 5 -1 5000000");
+        refreshes("compacts", Map.of(), "delete -1 -1");
+        refreshes("compacts", may, "compact 5 -1");
         mirrored(
                 "expires",
                 "a89",
                 "a89",
                 "cleanup.policy=compact,delete;retention.ms=200000000",
                 "cleanup.policy=compact");
-        refreshes("expires", Map.of(), "compact -1 -1 5000000");
+        refreshes("expires", Map.of(), "compact -1 -1");
     }
 
     @Test
@@ -108,9 +99,10 @@ class KeepingTest extends TwoClusters {
             west.create(topic, 1);
         }
         Map<String, Object> listed = Map.of("cpgen.listed", "listed:max.message.bytes,listed:cleanup.policy");
-        refreshes("empty", Map.of(), "compact,delete 5 -1 5000000");
-        refreshes("unsynced", listed, "compact,delete 604800000 -1 5000000");
-        refreshes("listed", listed, "delete 604800000 -1 1048588");
+        refreshes("empty", Map.of(), "compact,delete 5 -1");
+        refreshes("unsynced", listed, "compact,delete 604800000 -1");
+        refreshes("listed", listed, "delete 604800000 -1");
+        assertEquals("1048588", west.properties("listed", Retention.RECORD_SIZE));
     }
 
     /** Returns what the drill objects to. The later stages of a failover must find the same. */
@@ -120,10 +112,6 @@ class KeepingTest extends TwoClusters {
         Failover failover = new Failover(work, east.side, west.side, QUIET);
         assertEquals(Set.copyOf(reasons), Set.copyOf(failover.gaps(failover.look())));
         return String.join("\n", reasons);
-    }
-
-    private static void has(String text, String part) {
-        assertTrue(text.contains(part), text);
     }
 
     @Test
@@ -167,25 +155,6 @@ class KeepingTest extends TwoClusters {
         assertEquals("", faults(mirrored("full", "a1 b2", "b2", full, full)));
         String roomy = SAME + ";retention.bytes=100000";
         has(faults(mirrored("roomy", "a1 b2", "b2", roomy, roomy)), "roomy-0 lacks records");
-    }
-
-    /** Fails over, empties the former source, and returns the log of that. It ends with the number of records that are left. */
-    private static String failback(Work work) throws Exception {
-        state = "STOPPED";
-        if (west.side.fencedAt(work.name).isEmpty()) west.side.fence(work.name);
-        PrintStream console = System.out;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setOut(new PrintStream(log, true, UTF_8));
-        try {
-            new Failback(work, west.side, east.side, QUIET).empty();
-        } catch (Refusal refusal) {
-            System.out.println(refusal.getMessage());
-        } finally {
-            System.setOut(console);
-        }
-        TopicPartition partition = new TopicPartition(work.name, 0);
-        return log.toString(UTF_8) + "left: "
-                + east.side.records().ends(List.of(partition)).get(partition);
     }
 
     @Test

@@ -1,17 +1,24 @@
 package dev.cpgen.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.cpgen.common.Refusal;
 import dev.cpgen.provision.state.Endpoint;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
@@ -92,6 +99,42 @@ abstract class TwoClusters {
         west.write(inCopy);
         sync(topic, topic, inSource.size() - 1, inCopy.size() - 1);
         return work(topic);
+    }
+
+    static void has(String text, String part) {
+        assertTrue(text.contains(part), text);
+    }
+
+    /** Fails over, empties the former source, and returns the log of that. It ends with the number of records that are left. */
+    static String failback(Work work) throws Exception {
+        state = "STOPPED";
+        if (west.side.fencedAt(work.name).isEmpty()) west.side.fence(work.name);
+        PrintStream console = System.out;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(log, true, UTF_8));
+        try {
+            new Failback(work, west.side, east.side, QUIET).empty();
+        } catch (Refusal refusal) {
+            System.out.println(refusal.getMessage());
+        } finally {
+            System.setOut(console);
+        }
+        TopicPartition partition = new TopicPartition(work.name, 0);
+        return log.toString(UTF_8) + "left: "
+                + east.side.records().ends(List.of(partition)).get(partition);
+    }
+
+    /** Makes both clients as MirrorMaker does, and returns that of the source. */
+    static CopyAdmin sourceAdmin(Map<String, Object> more) {
+        Map<String, Object> settings =
+                new HashMap<>(Map.of("bootstrap.servers", east.address, "cpgen.source.of", "test"));
+        settings.putAll(more);
+        targetAdmin(settings.get("cpgen.source.of")).close();
+        return new CopyAdmin(settings);
+    }
+
+    static CopyAdmin targetAdmin(Object mirror) {
+        return new CopyAdmin(Map.of("bootstrap.servers", west.address, "cpgen.target.of", mirror));
     }
 
     static void sync(String mirror, String topic, long source, long copy) throws Exception {

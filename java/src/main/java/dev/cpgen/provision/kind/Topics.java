@@ -1,6 +1,6 @@
 package dev.cpgen.provision.kind;
 
-import dev.cpgen.mirror.Retention;
+import dev.cpgen.mirror.TopicRules;
 import dev.cpgen.provision.run.Change;
 import dev.cpgen.provision.run.Kind;
 import dev.cpgen.provision.run.Ledger;
@@ -169,9 +169,15 @@ final class Topics implements Kind {
         Set<String> managed = ledger.get(name).managed;
         Map<String, TopicPlan.Property> compared = new TreeMap<>(own);
         if (Boolean.TRUE.equals(topic.copy))
-            for (String property : Retention.PROPERTIES)
-                if (!topic.config.containsKey(property) && !managed.contains(property)) compared.remove(property);
+            compared.entrySet()
+                    .removeIf(set -> isOfMirror(set.getKey(), set.getValue().value)
+                            && !topic.config.containsKey(set.getKey())
+                            && !managed.contains(set.getKey()));
         return new TopicPlan(topic.config, compared, managed);
+    }
+
+    private static boolean isOfMirror(String property, String value) {
+        return TopicRules.KEPT.contains(property) || TopicRules.isRelaxed(property, value);
     }
 
     /** Adds partitions, and returns the topics that have more now. */
