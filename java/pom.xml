@@ -223,7 +223,9 @@
                 <include>dev/cpgen/provision/Shutdown*</include>
                 <include>dev/cpgen/provision/journal/Aborted*</include>
                 <include>dev/cpgen/provision/kind/Server*</include>
-                <include>dev/cpgen/provision/state/**</include>
+                <include>dev/cpgen/provision/state/Endpoint*</include>
+                <include>dev/cpgen/provision/state/Json*</include>
+                <include>dev/cpgen/provision/state/SecretFile*</include>
               </includes>
               <excludes>
                 <exclude>dev/cpgen/mirror/CopyAdmin*</exclude>

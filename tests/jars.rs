@@ -24,12 +24,15 @@ fn jars() -> Vec<String> {
 #[test]
 fn no_jar_is_stale() {
     let line = |path: String| format!("{:x}  {path}", Sha256::digest(fs::read(project(&path)).expect("a file")));
-    let now: BTreeSet<String> =
-        [files("java/src/main"), jars(), ["java/pom.xml", "src/passwords/patterns.txt", "src/model/mirror/properties.tsv"].map(str::to_owned).into()]
-            .concat()
-            .into_iter()
-            .map(line)
-            .collect();
+    let now: BTreeSet<String> = [
+        files("java/src/main"),
+        jars(),
+        ["java/pom.xml", "src/passwords/patterns.txt", "src/model/mirror/properties.tsv"].map(str::to_owned).into(),
+    ]
+    .concat()
+    .into_iter()
+    .map(line)
+    .collect();
     let built = fs::read_to_string(project("java/SHA256SUMS")).expect("the sums").lines().map(str::to_owned).collect();
     let changed: Vec<_> = now.symmetric_difference(&built).collect();
     assert!(changed.is_empty(), "run java/build: {changed:#?}");

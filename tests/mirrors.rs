@@ -71,6 +71,21 @@ fn only_a_running_mirror_makes_the_registry_read_only_and_is_measured() {
 }
 
 #[test]
+fn the_watcher_restarts_a_mirror_on_request() {
+    let folder = recipes();
+    let restarts =
+        |flags: &[&str]| state(&folder, flags)["connectors"]["mirror-orders-source"]["restartOnFailure"].take();
+    assert_eq!(
+        [restarts(&[]), restarts(&["--set", "mirrors.orders.restartOnFailure=false"])],
+        [json!(true), Value::Null]
+    );
+    let alone = json!({ "mirrors": { "old": { "restartOnFailure": true } }, "provisioning": { "watcher": { "enabled": false } } });
+    assert_eq!(helps(alone), ["remove `provisioning.watcher.enabled: false`"]);
+    let measured = Objects::of(&values(json!({ "monitoring": { "enabled": true } })));
+    assert!(measured.file("cp-mirroring-old-config", "mirror.json").contains(r#""connect":{"url":"http://cp-connect"#));
+}
+
+#[test]
 fn a_standby_registers_no_schemas() {
     let folder = recipes();
     folder.write("a.avsc", r#""string""#);
@@ -205,7 +220,10 @@ fn a_declared_limit_on_timestamps_wins_with_a_warning() {
             "topics": { "a": { "config": { "message.timestamp.type": kind } } },
         })
     };
-    assert_eq!(source_connector(with("running", "CreateTime"))["source.admin.cpgen.listed"], "a:message.timestamp.type");
+    assert_eq!(
+        source_connector(with("running", "CreateTime"))["source.admin.cpgen.listed"],
+        "a:message.timestamp.type"
+    );
     let cases = [("running", "LogAppendTime"), ("running", "CreateTime"), ("stopped", "LogAppendTime")];
     assert_eq!(cases.map(|(state, kind)| helps(with(state, kind)).len()), [1, 0, 0]);
 }

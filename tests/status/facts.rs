@@ -160,6 +160,12 @@ fn a_mirror_is_judged_by_its_rpo() {
         site.first_problem(),
         "mirror-behind: records of topic payments have been waiting to be copied for 90 s"
     );
+    measure(4, 1);
+    site.answers(pod).metrics += "cpgen_mirror_stalled_offset{mirror=\"main\",partition=\"payments-2\",cause=\"has no key, and the copy is compacted\"} 12345678901\n";
+    assert_eq!(
+        site.first_problem(),
+        "mirror-stalled: the record of payments-2 at offset 12345678901 has no key, and the copy is compacted"
+    );
     measure(0, 0);
     site.write(pod, "log", "Measuring fails: the password is wrong.\n");
     assert_eq!(site.first_problem(), "mirror-unreachable: the password is wrong.");

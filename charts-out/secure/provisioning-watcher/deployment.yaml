@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "9ff2f0094e3eae93d5ae5d1b378eed91"
+        cpgen.dev/config-checksum: b43c8256b2bbdd1b582075ec3248e6bc
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-6f3bcebcd6
+  name: orders-provisioning-2f006557d0
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "95f206d0cca1d9e3e9d27f0616eecd3c"
+        cpgen.dev/config-checksum: bc58a27ae1cb4117a5bb966c484dd417
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: adada0606083c515e666c0dd184bd689
+        cpgen.dev/config-checksum: "75a427e3bac77a08ec2c0c86d83be874"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -106,12 +106,12 @@ fn instance(
     });
     work.as_object_mut()?.extend(facts.as_object()?.clone());
     if plan.role == STAGE_ROLE {
-        let (_, server) = context.facts.connect.iter().find(|(own, _)| own == mirror.cluster().unwrap_or("connect"))?;
-        let mut logins = SecretFiles::new("/etc/cpgen/logins");
-        work["connect"] = server.for_program(&mut logins);
         work["listed"] = listed(values, mirror).into();
-        logins.mount("logins", &mut instance.storage);
     }
+    let (_, server) = context.facts.connect.iter().find(|(own, _)| own == mirror.cluster().unwrap_or("connect"))?;
+    let mut logins = SecretFiles::new("/etc/cpgen/logins");
+    work["connect"] = server.for_program(&mut logins);
+    logins.mount("logins", &mut instance.storage);
     config.text("mirror.json", format!("{work}\n"));
     let checked = program_plan(context, &COMPONENT, plan.role, &shared);
     instance.add_files(context, &checked, config, Files::default(), findings);

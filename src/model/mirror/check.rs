@@ -73,6 +73,11 @@ fn check_workers(context: &Context, name: &str, mirror: &Mirror, findings: &mut 
         }
         Some(_) => {}
     }
+    if mirror.restart_on_failure && !values.provisioning.watcher.enabled {
+        let (sentence, fix) =
+            ("nothing restarts it, because the watcher is disabled", "remove `provisioning.watcher.enabled: false`");
+        context.warning(findings, "unsupported-connector", &["mirrors", name, "restartOnFailure"], sentence, fix);
+    }
     for own in connector_names(name).iter().filter(|own| values.connectors.contains_key(*own)) {
         let sentence = format!("the mirror `{name}` has a connector of this name");
         context.error(findings, "two-owners", &["connectors", own], sentence, "give this one another name");

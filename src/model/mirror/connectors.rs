@@ -129,5 +129,13 @@ fn connector(values: &Values, kafka: &Kafka, name: &str, mirror: &Mirror) -> Con
         MirrorState::Absent => ConnectorState::Absent,
     };
     let connect = Some(mirror.cluster().unwrap_or(MAIN).to_owned());
-    Connector { state, connect, config: config.into_entries(), config_from_secrets: secrets, ..Connector::default() }
+    let restart_on_failure = mirror.restart_on_failure && values.provisioning.watcher.enabled;
+    Connector {
+        state,
+        connect,
+        restart_on_failure,
+        config: config.into_entries(),
+        config_from_secrets: secrets,
+        ..Connector::default()
+    }
 }

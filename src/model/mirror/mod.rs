@@ -55,6 +55,9 @@ pub struct Mirror {
     pub connect: Option<String>,
     /// The most tasks that copy records.
     pub tasks: Count,
+    /// Let the provisioning watcher restart its failed tasks, with pauses that grow from ten seconds to ten minutes. Each restart
+    /// can copy some records twice.
+    pub restart_on_failure: bool,
     /// Further properties of its connectors: `producer.override.compression.type: gzip`.
     pub config: IndexMap<String, String>,
 }
@@ -74,6 +77,7 @@ impl Default for Mirror {
             rpo_seconds: Count(300),
             connect: None,
             tasks: Count(4),
+            restart_on_failure: false,
             config: IndexMap::new(),
         }
     }

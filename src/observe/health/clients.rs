@@ -195,6 +195,12 @@ pub fn mirrors(observation: &Observation, findings: &mut Findings) -> Vec<Mirror
             }
             None => Fact::Unknown(silence(observation, pod)),
         };
+        if let Some(stall) = reading.and_then(|reading| reading.samples("cpgen_mirror_stalled_offset").first()) {
+            let (partition, cause) = (stall.label("partition"), stall.label("cause"));
+            let problem = Problem::new("mirror-stalled", &subject, "has a failed task")
+                .cause(&format!("the record of {partition} at offset {} {cause}", stall.value));
+            findings.problem(problem.runbook("MirrorCopyBehind"));
+        }
         if let Some((age, rpo)) = oldest.zip(rpo_seconds).filter(|(age, rpo)| age.value as u64 > *rpo) {
             let problem = Problem::new("mirror-behind", &subject, format!("misses its RPO of {rpo} s"));
             let cause =

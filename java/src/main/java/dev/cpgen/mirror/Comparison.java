@@ -43,12 +43,13 @@ final class Comparison {
     }
 
     static List<Gap> gaps(Originals originals, Log copies) {
+        List<Long> starts = List.of();
         for (int attempt = 1; ; attempt++) {
-            List<Long> starts = List.of(originals.log.start(), copies.start());
             List<Gap> gaps = fromEitherBeginning(originals, copies);
-            if (uncopied(gaps) == 0
-                    || attempt == ATTEMPTS
-                    || starts.equals(List.of(originals.log.start(), copies.start()))) return gaps;
+            if (uncopied(gaps) == 0 || attempt == ATTEMPTS) return gaps;
+            List<Long> before = starts;
+            starts = List.of(originals.log.start(), copies.start());
+            if (starts.equals(before)) return gaps;
         }
     }
 

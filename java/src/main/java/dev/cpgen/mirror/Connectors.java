@@ -1,12 +1,17 @@
 package dev.cpgen.mirror;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.cpgen.provision.kind.Server;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.common.TopicPartition;
 
 /** The connectors of a mirror, in the REST interface of Connect. */
 final class Connectors {
@@ -47,12 +52,46 @@ final class Connectors {
         return groups;
     }
 
+    private JsonNode ofSource(String part) throws IOException, InterruptedException {
+        Server.Answer answer = connect.send("GET", "/connectors/" + names.get(0) + "/" + part, null);
+        // Workers are busy while they divide connectors among each other.
+        if (answer.status == 409) throw new IOException("Connect is rebalancing");
+        return answer.status == 404 ? MissingNode.getInstance() : answer.good().body;
+    }
+
+    /** Returns `TOPIC-PARTITION` for all that failed tasks should copy. */
+    Set<String> partitionsOfFailedTasks() throws IOException, InterruptedException {
+        Set<Integer> failed = new TreeSet<>();
+        for (JsonNode task : ofSource("status").path("tasks"))
+            if (task.path("state").asText().equals("FAILED"))
+                failed.add(task.path("id").asInt());
+        Set<String> partitions = new TreeSet<>();
+        if (failed.isEmpty()) return partitions;
+        for (JsonNode task : ofSource("tasks"))
+            if (failed.contains(task.at("/id/task").asInt(-1)))
+                partitions.addAll(List.of(task.path("config")
+                        .path("task.assigned.partitions")
+                        .asText()
+                        .split(",", -1)));
+        return partitions;
+    }
+
+    /** Returns the offset up to which the target has acknowledged each record. Empty: there is no such connector. */
+    Optional<Map<TopicPartition, Long>> offsets() throws IOException, InterruptedException {
+        JsonNode all = ofSource("offsets").path("offsets");
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (JsonNode one : all)
+            offsets.put(
+                    new TopicPartition(
+                            one.at("/partition/topic").asText(),
+                            one.at("/partition/partition").asInt()),
+                    one.at("/offset/offset").asLong(-1));
+        return all.isArray() ? Optional.of(offsets) : Optional.empty();
+    }
+
     /** Returns `max.request.size` of the producer of the copies. One that only the workers know counts as unlimited. */
     long largestRequest() throws IOException, InterruptedException {
-        JsonNode config = connect.send("GET", "/connectors/" + names.get(0) + "/config", null)
-                .good()
-                .body;
-        return config.path("producer.override.max.request.size").asLong(Long.MAX_VALUE);
+        return ofSource("config").path("producer.override.max.request.size").asLong(Long.MAX_VALUE);
     }
 
     /** Lets the stopped source connector begin at the start of each partition. */

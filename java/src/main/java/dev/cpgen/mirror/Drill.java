@@ -20,6 +20,7 @@ final class Drill {
     private final Side target;
     private final Syncs syncs;
     private final Parity parity;
+    private final Stalls stalls;
     /** The ends of the source when the drill first saw it. */
     private Map<TopicPartition, Long> goal;
 
@@ -30,6 +31,7 @@ final class Drill {
         this.source = source;
         this.target = target;
         syncs = new Syncs(work.name);
+        stalls = new Stalls(work, source, target);
         parity = new Parity(source, target);
     }
 
@@ -50,6 +52,7 @@ final class Drill {
         }
         Map<TopicPartition, Long> endsOfCopy = target.records().ends(Records.partitions(target.topics(work.topics)));
         Copy copy = new Copy(work.topics, source, target, syncs);
+        stalls.find(copy).forEach(stall -> reasons.add(stall.toString()));
         List<String> faults = copy.faults();
         reasons.addAll(faults.isEmpty() ? copy.foreignRecords(endsOfCopy) : faults);
         if (faults.isEmpty()) reasons.addAll(parity.faults(copy));
@@ -91,6 +94,7 @@ final class Drill {
                     "WARNING: these groups get their offsets in a planned failover, and have none after a loss of"
                             + " the source: " + String.join(", ", unsynced));
         parity.notes.forEach(note -> System.out.println("WARNING: " + note));
+        Growth.notes(copy, source, target).forEach(note -> System.out.println("WARNING: " + note));
         writers.notes().forEach(note -> System.out.println("WARNING: " + note));
         return reasons;
     }

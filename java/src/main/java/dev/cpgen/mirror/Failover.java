@@ -1,6 +1,7 @@
 package dev.cpgen.mirror;
 
 import dev.cpgen.operations.Check;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ final class Failover {
     private final Side target;
     private final Syncs syncs;
     private final Parity parity;
+    private final Stalls stalls;
     private final Quiet quiet;
 
     Failover(Work work, Side source, Side target, Duration quietTime) {
@@ -28,6 +30,7 @@ final class Failover {
         this.source = source;
         this.target = target;
         syncs = new Syncs(work.name);
+        stalls = new Stalls(work, source, target);
         parity = new Parity(source, target);
         quiet = new Quiet(source, "the source", work.groups::has, quietTime);
     }
@@ -37,14 +40,28 @@ final class Failover {
     }
 
     /** Returns what keeps the copy from being the whole source. */
-    List<String> gaps(Copy copy) throws ExecutionException, InterruptedException {
+    List<String> gaps(Copy copy) throws ExecutionException, InterruptedException, IOException {
         Set<String> reasons = new TreeSet<>(copy.faults());
         if (reasons.isEmpty()) reasons.addAll(parity.faults(copy));
         if (copy.topics.isEmpty()) reasons.add("the login of the mirror sees no topic in the source");
         copy.uncopied.keySet().forEach(one -> reasons.add("topic " + one.topic() + " has records without a copy"));
+        stalls.find(copy).forEach(stall -> reasons.add(stall.toString()));
+        skipped(copy).forEach(one -> reasons.add("topic " + one.topic() + " has records without a copy"));
         reasons.addAll(new Groups(source, work.groups::has, copy.topics.keySet()).unfitFor(target));
         reasons.addAll(new Groups(target, work.groups::has, copy.topics.keySet()).consumers("the copy"));
         return new ArrayList<>(reasons);
+    }
+
+    /** A sync can lie beyond a record that the copy has refused, and the offset of the connector cannot. */
+    private Set<TopicPartition> skipped(Copy copy) throws IOException, InterruptedException {
+        Map<TopicPartition, Long> next = new HashMap<>();
+        new Connectors(work)
+                .offsets()
+                .ifPresent(done -> copy.syncs.forEach((partition, sync) -> {
+                    long offset = done.getOrDefault(partition, -1L);
+                    if (offset < sync.source) next.put(partition, offset + 1);
+                }));
+        return Fingerprint.first(source.records(), next).keySet();
     }
 
     void catchUp() throws InterruptedException {
@@ -69,7 +86,7 @@ final class Failover {
     }
 
     /** Returns the copy, which the stopped mirror has left complete. */
-    private Copy whole(String remedy) throws ExecutionException, InterruptedException {
+    private Copy whole(String remedy) throws ExecutionException, InterruptedException, IOException {
         Copy copy = look();
         List<String> reasons = quiet.clients(copy.topics);
         reasons.addAll(gaps(copy));

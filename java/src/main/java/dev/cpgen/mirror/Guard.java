@@ -53,7 +53,8 @@ public final class Guard {
             if (hasRun && !config.get("connector.class").endsWith("SourceConnector")) return Optional.empty();
             Names wanted = names(selection(config::get));
             Names own = names(hasRun ? last : NOTHING);
-            topics.keySet().removeIf(topic -> !wanted.has(topic) || own.has(topic));
+            topics.keySet()
+                    .removeIf(topic -> !wanted.has(topic) || own.has(topic) || Names.isHeartbeatsOf(mirror, topic));
             Map<TopicPartition, Syncs.Sync> syncs = topics.isEmpty() ? Map.of() : new Syncs(mirror).read(records);
             Map<TopicPartition, Long> from = new HashMap<>();
             for (TopicPartition partition : Records.partitions(topics))

@@ -24,7 +24,7 @@ interface Log {
 
             @Override
             public Supplier<ConsumerRecord<byte[], byte[]>> read(long from) {
-                var reader = records.reader(partition, Math.max(from, start()));
+                var reader = records.reader(partition, from);
                 return () -> {
                     var record = reader.get();
                     // A record without key and value is progress too.

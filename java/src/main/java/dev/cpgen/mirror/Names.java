@@ -24,6 +24,11 @@ public final class Names {
         return include.matcher(name).matches();
     }
 
+    /** True for a topic that this mirror has made. Workers of 7.x copy `heartbeats` in spite of its exclusion, and rename it. */
+    static boolean isHeartbeatsOf(String mirror, String topic) {
+        return topic.startsWith(mirror + ".") && topic.endsWith(".heartbeats");
+    }
+
     /** Returns the topics in which a mirror keeps its state on the target. */
     static String syncsTopic(String mirror) {
         return "mm2-offset-syncs." + mirror + ".internal";

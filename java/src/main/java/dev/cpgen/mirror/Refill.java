@@ -57,6 +57,7 @@ final class Refill {
     static final class Inspection implements Log {
         private final Acceptance acceptance;
         private final Log log;
+        private Supplier<ConsumerRecord<byte[], byte[]>> latest;
         private long next;
         private Optional<String> refusal = Optional.empty();
 
@@ -73,7 +74,7 @@ final class Refill {
         @Override
         public Supplier<ConsumerRecord<byte[], byte[]>> read(long from) {
             var reader = log.read(from);
-            return () -> {
+            latest = () -> {
                 var record = reader.get();
                 if (record == null || record.offset() < next || refusal.isPresent()) return record;
                 next = record.offset() + 1;
@@ -82,11 +83,12 @@ final class Refill {
                         : acceptance.refusal(record, System.currentTimeMillis());
                 return record;
             };
+            return latest;
         }
 
         /** Reads the rest, and returns the first record that the copy would not take. */
         Optional<String> finish() {
-            var reader = read(next);
+            var reader = latest == null ? read(0) : latest;
             boolean hasMore = true;
             while (hasMore && refusal.isEmpty()) hasMore = reader.get() != null;
             return refusal.map(why -> "at offset " + (next - 1) + " " + why);

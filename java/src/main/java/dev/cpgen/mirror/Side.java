@@ -58,7 +58,12 @@ final class Side {
     /** Returns the number of partitions of each selected topic. */
     Map<String, Integer> topics(Names names) {
         Map<String, Integer> all = records().topics();
-        all.keySet().removeIf(topic -> !names.has(topic));
+        Set<String> existing = Set.copyOf(all.keySet());
+        all.keySet().removeIf(topic -> {
+            String mirror = topic.substring(0, Math.max(0, topic.indexOf('.')));
+            return !names.has(topic)
+                    || (Names.isHeartbeatsOf(mirror, topic) && existing.contains(Names.syncsTopic(mirror)));
+        });
         return all;
     }
 

@@ -1,5 +1,6 @@
 package dev.cpgen.mirror;
 
+import dev.cpgen.common.Refusal;
 import dev.cpgen.common.Trouble;
 import dev.cpgen.monitor.History;
 import dev.cpgen.monitor.Metric;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -20,6 +22,8 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class Watch {
     private static final long PAUSE_MILLIS = 10_000;
+    /** The most stalled records that become metrics. */
+    private static final int SHOWN = 10;
 
     /** The offsets of one group in one partition, on both sides. */
     static final class Checkpoint {
@@ -48,15 +52,20 @@ final class Watch {
     private final Side source;
     private final Side target;
     private final Syncs syncs;
+    private final Stalls stalls;
     private final Map<TopicPartition, History> histories = new HashMap<>();
     private final Map<String, Map<TopicPartition, Checkpoint>> checkpoints = new HashMap<>();
     /** Empty if the last round has failed. */
     private volatile String ages = "";
 
+    private volatile String stalled = "";
+    private String connectTrouble = "";
+
     Watch(Work work, Side source, Side target) {
         this.work = work;
         this.source = source;
         this.target = target;
+        stalls = new Stalls(work, source, target);
         syncs = new Syncs(work.name);
     }
 
@@ -69,8 +78,10 @@ final class Watch {
                 long now = Duration.ofNanos(System.nanoTime()).toSeconds();
                 Copy copy = new Copy(work.topics, source, target, syncs);
                 ages = copyAge(copy, now).toString() + checkpointAge(copy, now);
+                stalled = stalled(copy).toString();
             } catch (ExecutionException | KafkaException error) {
                 ages = "";
+                stalled = "";
                 trouble = Trouble.advice(error.getCause() == null ? error : error.getCause());
             }
             if (!trouble.equals(known))
@@ -85,8 +96,26 @@ final class Watch {
         Metric up = new Metric("cpgen_mirror_up", "gauge", "1 if the last round has measured both clusters");
         Metric objective = new Metric("cpgen_mirror_rpo_seconds", "gauge", "The recovery point objective");
         return measured
+                + stalled
                 + up.add(measured.isEmpty() ? 0 : 1, "mirror", work.name)
                 + objective.add((double) work.rpoSeconds, "mirror", work.name);
+    }
+
+    Metric stalled(Copy copy) throws ExecutionException, InterruptedException {
+        Metric metric = new Metric("cpgen_mirror_stalled_offset", "gauge", "A record at which a task has failed");
+        try {
+            for (Stalls.Stall stall : stalls.find(copy).stream().limit(SHOWN).collect(Collectors.toList())) {
+                String partition = stall.partition.toString();
+                metric.add((double) stall.offset, "mirror", work.name, "partition", partition, "cause", stall.cause);
+            }
+            connectTrouble = "";
+        } catch (IOException | Refusal error) {
+            // The ages matter most while Connect is away.
+            String trouble = Trouble.advice(error);
+            if (!trouble.equals(connectTrouble)) System.out.println("Connect does not show its tasks: " + trouble);
+            connectTrouble = trouble;
+        }
+        return metric;
     }
 
     private Metric copyAge(Copy copy, long now) {

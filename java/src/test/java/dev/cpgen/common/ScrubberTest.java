@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.cpgen.provision.state.Mount;
+import dev.cpgen.provision.state.SecretFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -34,7 +34,7 @@ final class ScrubberTest {
     @Test
     void whatWasReadFromASecretNeedsNoName(@TempDir Path folder) throws IOException {
         for (String value : List.of("platform:first-word\n", "M required username=\"a\" password=\"second-word\";"))
-            Mount.secret(Files.writeString(folder.resolve("key"), value).toString());
+            SecretFile.read(Files.writeString(folder.resolve("key"), value).toString());
         assertEquals(
                 "(redacted), (redacted) and (redacted) are wrong for platform.",
                 Trouble.advice(new Refusal(

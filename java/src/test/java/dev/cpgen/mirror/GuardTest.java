@@ -134,6 +134,13 @@ class GuardTest extends TwoClusters {
     }
 
     @Test
+    void theHeartbeatsThatAMirrorHasRenamedDoNotBlockIt() throws Exception {
+        fill("beat.heartbeats");
+        apply("beat", "running", "beat.*", "other");
+        assertEquals("RUNNING beat.*", status + " " + config.path("topics").asText());
+    }
+
+    @Test
     void aMirrorThatGotWiderWhileItWasStoppedDoesNotResume() throws Exception {
         apply("rest", "running", "rest.*", "other");
         mirrored("rest", "a89", "a89", "", "");
@@ -160,7 +167,14 @@ class GuardTest extends TwoClusters {
 
     @Test
     void theJobLeavesWhatTheMirrorHasSetOnAListedCopy() throws Exception {
-        west.create("listed", 1, "retention.ms=-1", "max.message.bytes=5000000", "segment.ms=3600000", Limits.AFTER + "=" + Long.MAX_VALUE, Limits.BEFORE + "=5");
+        west.create(
+                "listed",
+                1,
+                "retention.ms=-1",
+                "max.message.bytes=5000000",
+                "segment.ms=3600000",
+                Limits.AFTER + "=" + Long.MAX_VALUE,
+                Limits.BEFORE + "=5");
         Topic topic = new Topic();
         topic.copy = true;
         State wanted = new State();

@@ -19,7 +19,9 @@ import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.Test;
 
@@ -145,6 +147,52 @@ class LimitsTest extends TwoClusters {
             work.listed = Set.of();
             has(failback(work), "left: 0");
             shows(east, topic, OPEN);
+        }
+    }
+
+    @Test
+    void aFailedTaskIsTracedToItsRecordThoughLaterOnesHaveACopy() throws Exception {
+        String compact = "cleanup.policy=compact;max.message.bytes=5000000";
+        east.create("stalled", 1);
+        west.create("stalled", 1, compact);
+        east.write(records("stalled", "a1 b2"));
+        east.write(List.of(new ProducerRecord<>("stalled", new byte[1])));
+        east.write(records("stalled", "c3"));
+        west.write(records("stalled", "a1 c3"));
+        sync("stalled", "stalled", 3, 1);
+        Work work = work("stalled");
+        work.connectors = List.of("stalled", "checkpoint");
+        state = "RUNNING";
+        ANSWERS.put("/connectors/stalled/offsets", """
+                {"offsets":[{"partition":{"cluster":"a","partition":0,"topic":"stalled"},"offset":{"offset":0}}]}""");
+        ANSWERS.put("/connectors/stalled/tasks", """
+                [{"id":{"task":3},"config":{"task.assigned.partitions":"gone-1,stalled-0"}}]""");
+        Failover failover = new Failover(work, east.side, west.side, QUIET);
+        has(failover.gaps(failover.look()).toString(), "topic stalled has records without a copy");
+
+        ANSWERS.put("/connectors/stalled/status", """
+                {"connector":{"state":"RUNNING"},"tasks":[{"id":3,"state":"FAILED"}]}""");
+        has(
+                new Drill(work, east.side, west.side).objections().toString(),
+                "record of stalled-0 at offset 2 has no key");
+        has(
+                new Watch(work, east.side, west.side).stalled(failover.look()).toString(),
+                "partition=\"stalled-0\",cause=\"has no key, and the copy is compacted\"} 2");
+    }
+
+    @Test
+    void aCopyThatOutgrowsItsSourceIsNamed() throws Exception {
+        String words = "a1 ".repeat(1500).strip();
+        Map<String, String> expected = Map.of(
+                "trimmed", "[the copy of topic trimmed begins about 1400 records before its source",
+                "expiring", "[]",
+                "app-repartition", "Add `.*-repartition` to `excludedTopics`");
+        for (String topic : expected.keySet()) {
+            Work work = mirrored(topic, words, words, topic.equals("expiring") ? "retention.ms=9999" : "", "");
+            var before = Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(1400));
+            east.admin.deleteRecords(before).all().get();
+            Copy copy = new Copy(work.topics, east.side, west.side, new Syncs(topic));
+            has(Growth.notes(copy, east.side, west.side).toString(), expected.get(topic));
         }
     }
 

@@ -2,19 +2,13 @@ package dev.cpgen.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cpgen.operations.Check;
-import dev.cpgen.provision.kind.Server;
-import dev.cpgen.provision.state.Endpoint;
-import dev.cpgen.provision.state.Json;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,10 +16,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.cli.ConnectDistributed;
 
-/**
- * Fails over and back with real MirrorMaker, and prints what each cluster then has. proof/mirror runs it in a folder with what
- * cpgen has rendered: the connectors in `PLATFORM.json`, and the work of each stage in `PLATFORM-STEP.json`.
- */
+/** Fails over and back with real MirrorMaker, and prints what each cluster then has. proof/mirror runs it. */
 public final class ThereAndBack {
     private static final int RECORDS = 9000;
     private static final long BEGIN =
@@ -35,7 +26,7 @@ public final class ThereAndBack {
 
     private final String name;
     private final Broker broker;
-    private final Endpoint connect = new Endpoint();
+    private final Rendered mirror;
 
     private ThereAndBack(String name, String... properties) throws Exception {
         this.name = name;
@@ -54,12 +45,13 @@ public final class ThereAndBack {
             worker.put(topic + ".storage.topic", "connect-" + topic);
             worker.put(topic + ".storage.replication.factor", "1");
         }
-        connect.url = "http://127.0.0.1:"
+        String connect = "http://127.0.0.1:"
                 + new ConnectDistributed()
                         .startConnect(worker)
                         .rest()
                         .serverUrl()
                         .getPort();
+        mirror = new Rendered(name, broker.address, connect);
     }
 
     public static void main(String[] args) {
@@ -86,7 +78,7 @@ public final class ThereAndBack {
         // The mirror `unsynced` has `syncTopicConfigs: false`.
         east.fill("unsynced-listed");
         west.broker.create("unsynced-listed", 3);
-        west.mirror(east, "RUNNING");
+        west.mirror.create(east.broker.address, "RUNNING");
         west.awaitCopy(east, "orders");
         for (String topic : List.of("later", "unsynced-later")) east.fill(topic);
         for (String topic : List.of("later", "unsynced-later", "unsynced-listed", "large")) west.awaitCopy(east, topic);
@@ -96,10 +88,10 @@ public final class ThereAndBack {
                         < 2 * east.broker.side.sizes().get(orders)));
 
         west.failOver(east);
-        east.mirror(west, "STOPPED");
-        east.step(west, "empty");
+        east.mirror.create(west.broker.address, "STOPPED");
+        east.mirror.run(west.broker.address, "empty");
         System.out.println("seen: emptied " + east.records("orders").size());
-        east.steer("resume");
+        east.mirror.steer("resume");
         east.failOver(west);
         for (String topic : List.of("orders", "later", "large")) east.awaitCopy(west, topic);
         System.out.println("seen: " + new Groups(east.broker.side, group -> true, Set.of("orders")).offsets);
@@ -139,45 +131,11 @@ public final class ThereAndBack {
                 + broker.properties(topic, Retention.TIME, Retention.RECORD_SIZE));
     }
 
-    private JsonNode connectors() throws Exception {
-        return Json.MAPPER.readTree(Path.of(name + ".json").toFile());
-    }
-
-    private void mirror(ThereAndBack source, String state) throws Exception {
-        for (Map.Entry<String, JsonNode> connector : (Iterable<Map.Entry<String, JsonNode>>) connectors()::fields) {
-            ObjectNode config = (ObjectNode) connector.getValue().get("config");
-            config.put("source.cluster.bootstrap.servers", source.broker.address);
-            config.put("target.cluster.bootstrap.servers", broker.address);
-            send("POST", "", Map.of("name", connector.getKey(), "config", config, "initial_state", state));
-        }
-    }
-
-    private void steer(String verb) throws Exception {
-        for (String connector : (Iterable<String>) connectors()::fieldNames)
-            send("PUT", "/" + connector + "/" + verb, null);
-    }
-
-    private void send(String method, String path, Object body) throws InterruptedException {
-        Check check = () -> {
-            Server.Answer answer = new Server(connect).send(method, "/connectors" + path, body);
-            return answer.status < 300 ? List.of() : List.of(answer.body.toString());
-        };
-        Steps.refuse(Check.await(check, PATIENCE), "Connect refuses " + path);
-    }
-
     private void failOver(ThereAndBack source) throws Exception {
-        step(source, "drill");
-        step(source, "catch-up");
-        steer("stop");
-        step(source, "stop");
-        step(source, "promote");
-    }
-
-    private void step(ThereAndBack source, String step) throws Exception {
-        Work work = Json.MAPPER.readValue(Path.of(name + "-" + step + ".json").toFile(), Work.class);
-        work.connect = connect;
-        Properties client = new Properties();
-        client.putAll(Map.of("bootstrap.servers", broker.address, "source.bootstrap.servers", source.broker.address));
-        Steps.run(work, client, 0);
+        mirror.run(source.broker.address, "drill");
+        mirror.run(source.broker.address, "catch-up");
+        mirror.steer("stop");
+        mirror.run(source.broker.address, "stop");
+        mirror.run(source.broker.address, "promote");
     }
 }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
@@ -37,6 +38,9 @@ abstract class TwoClusters {
     /** The state of all connectors. */
     static volatile String state;
 
+    /** Other answers of Connect, by path. */
+    static final Map<String, String> ANSWERS = new ConcurrentHashMap<>();
+
     private static HttpServer connect;
 
     @BeforeAll
@@ -47,7 +51,9 @@ abstract class TwoClusters {
         west = new Broker(folder.resolve("west"), rarely);
         connect = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         connect.createContext("/", exchange -> {
-            byte[] body = ("{\"connector\":{\"state\":\"" + state + "\"}}").getBytes(UTF_8);
+            String usual = "{\"connector\":{\"state\":\"" + state + "\"}}";
+            byte[] body = ANSWERS.getOrDefault(exchange.getRequestURI().getPath(), usual)
+                    .getBytes(UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.cpgen.common.Refusal;
 import dev.cpgen.provision.state.Json;
-import dev.cpgen.provision.state.Mount;
+import dev.cpgen.provision.state.SecretFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ class WaitingTest {
 
     @Test
     void aMissingSecretFailsWithItsName() {
-        Refusal refusal = assertThrows(Refusal.class, () -> Mount.secret("/etc/cpgen/logins/typo/password"));
+        Refusal refusal = assertThrows(Refusal.class, () -> SecretFile.read("/etc/cpgen/logins/typo/password"));
         assertTrue(refusal.getMessage().startsWith("There is no Secret typo with the key password."));
     }
 }

@@ -1,7 +1,7 @@
 package dev.cpgen.provision.kind;
 
 import dev.cpgen.common.Refusal;
-import dev.cpgen.provision.state.Mount;
+import dev.cpgen.provision.state.SecretFile;
 import dev.cpgen.provision.state.User;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class Principals {
     private Principals() {}
 
     static String of(User.Identity identity) {
-        String text = Mount.secret(identity.file());
+        String text = SecretFile.read(identity.file());
         try {
             return "User:"
                     + (identity.jaasFile == null ? subject(text, identity.mappingRules) : option(text, "username"));
@@ -37,7 +37,7 @@ final class Principals {
 
     /** Returns the password of a SCRAM user. */
     static String password(User.Scram scram) {
-        String text = Mount.secret(scram.passwordFile);
+        String text = SecretFile.read(scram.passwordFile);
         if (scram.isJaas == null) return text;
         try {
             if (option(text, "username").equals(scram.name)) return option(text, "password");

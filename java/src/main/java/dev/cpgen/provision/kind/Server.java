@@ -6,6 +6,7 @@ import dev.cpgen.common.Refusal;
 import dev.cpgen.provision.state.Endpoint;
 import dev.cpgen.provision.state.Json;
 import dev.cpgen.provision.state.Mount;
+import dev.cpgen.provision.state.SecretFile;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -131,7 +132,7 @@ public final class Server {
                                 ? BodyPublishers.noBody()
                                 : BodyPublishers.ofString(Json.MAPPER.writeValueAsString(body)));
         if (endpoint.loginFile != null) {
-            String login = Mount.secret(endpoint.loginFile);
+            String login = SecretFile.read(endpoint.loginFile);
             request.header(
                     "Authorization",
                     "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));

@@ -3,7 +3,6 @@ package dev.cpgen.provision.state;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cpgen.common.Refusal;
-import dev.cpgen.common.Scrubber;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -80,27 +79,5 @@ public final class Mount {
     /** Returns the modification time of a file in milliseconds, or 0 if it is missing. */
     public static long writtenAt(Path file) {
         return file.toFile().lastModified();
-    }
-
-    /** The Secrets that the state names are optional volumes, as `LOGINS/SECRET/KEY`. */
-    private static String missing(Path file) {
-        Path logins = Path.of("/etc/cpgen/logins");
-        if (!file.startsWith(logins) || file.getNameCount() != logins.getNameCount() + 2)
-            return file + " cannot be read. Create the Secret that is mounted there.";
-        return "There is no Secret " + file.getName(logins.getNameCount()) + " with the key " + file.getFileName()
-                + ". Create it, or correct its name in the values.";
-    }
-
-    /** Reads the value of a Secret. Editors add a line break at the end. */
-    public static String secret(String file) {
-        String text;
-        try {
-            text = Files.readString(Path.of(file)).replaceAll("[\\r\\n]+$", "");
-        } catch (IOException error) {
-            throw new Refusal(missing(Path.of(file)));
-        }
-        if (text.isEmpty()) throw new Refusal(file + " is empty. Write a value into the Secret that is mounted there.");
-        Scrubber.remember(text);
-        return text;
     }
 }
