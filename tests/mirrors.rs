@@ -71,6 +71,21 @@ fn only_a_running_mirror_makes_the_registry_read_only_and_is_measured() {
 }
 
 #[test]
+fn the_watcher_restarts_a_mirror_on_request() {
+    let folder = recipes();
+    let restarts =
+        |flags: &[&str]| state(&folder, flags)["connectors"]["mirror-orders-source"]["restartOnFailure"].take();
+    assert_eq!(
+        [restarts(&[]), restarts(&["--set", "mirrors.orders.restartOnFailure=false"])],
+        [json!(true), Value::Null]
+    );
+    let alone = json!({ "mirrors": { "old": { "restartOnFailure": true } }, "provisioning": { "watcher": { "enabled": false } } });
+    assert_eq!(helps(alone), ["remove `provisioning.watcher.enabled: false`"]);
+    let measured = Objects::of(&values(json!({ "monitoring": { "enabled": true } })));
+    assert!(measured.file("cp-mirroring-old-config", "mirror.json").contains(r#""connect":{"url":"http://cp-connect"#));
+}
+
+#[test]
 fn a_standby_registers_no_schemas() {
     let folder = recipes();
     folder.write("a.avsc", r#""string""#);
@@ -195,6 +210,22 @@ fn the_values_own_only_the_properties_that_they_name_for_a_copy() {
     let state: Value = serde_json::from_str(objects.file("cp-provisioning-state-0", "state-0.json")).unwrap();
     assert_eq!([&state["topics"]["a"]["copy"], &state["topics"]["local"]["copy"]], [&json!(true), &Value::Null]);
     assert!(objects.get("Deployment", "cp-connect").to_string().contains("/etc/cpgen/mirror-admin"));
+}
+
+#[test]
+fn a_declared_limit_on_timestamps_wins_with_a_warning() {
+    let with = |state: &str, kind: &str| {
+        json!({
+            "mirrors": { "old": { "syncTopicConfigs": false, "state": state } },
+            "topics": { "a": { "config": { "message.timestamp.type": kind } } },
+        })
+    };
+    assert_eq!(
+        source_connector(with("running", "CreateTime"))["source.admin.cpgen.listed"],
+        "a:message.timestamp.type"
+    );
+    let cases = [("running", "LogAppendTime"), ("running", "CreateTime"), ("stopped", "LogAppendTime")];
+    assert_eq!(cases.map(|(state, kind)| helps(with(state, kind)).len()), [1, 0, 0]);
 }
 
 #[test]

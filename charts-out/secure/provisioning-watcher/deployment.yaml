@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: d4f3d9437a1712f708920c757f4fe7e6
+        cpgen.dev/config-checksum: b43c8256b2bbdd1b582075ec3248e6bc
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-9633388910
+  name: orders-provisioning-2f006557d0
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "4892f4691d3d7a1f78dfed741a158a95"
+        cpgen.dev/config-checksum: bc58a27ae1cb4117a5bb966c484dd417
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

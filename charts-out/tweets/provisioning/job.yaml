@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-ab3624cc9a
+  name: tweets-provisioning-d1788dba44
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "9fa7f73d1a993d46023091e05149d5ac"
+        cpgen.dev/config-checksum: "2d231312c82561360fe332e49426843c"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -9,7 +9,7 @@ use super::derived::{
     program_login, program_plan, program_workload,
 };
 use super::{Component, License};
-use crate::model::mirror::{Names, connector_names};
+use crate::model::mirror::{Names, connector_names, listed};
 use crate::model::resolved::{Context, DEPLOYMENT, Files, Instance, InstancePlan, STAGE_ROLE, SecretFiles};
 use crate::model::task::{MirrorStep, Task};
 
@@ -61,10 +61,10 @@ pub(crate) fn job(
     findings: &mut Findings,
 ) -> Option<Instance> {
     let workload = program_workload(context);
+    let mut work = json!(step);
     let task = Task::Mirror(name.to_owned(), step);
     let cluster = Some(task.name());
     let plan = InstancePlan { cluster, ..program_plan(context, &COMPONENT, STAGE_ROLE, &workload) };
-    let mut work = json!(step);
     work["stage"] = stage.into();
     let mut instance = instance(context, &plan, name, work, findings)?;
     add_stage_job(&mut instance, &plan, &task);
@@ -106,11 +106,12 @@ fn instance(
     });
     work.as_object_mut()?.extend(facts.as_object()?.clone());
     if plan.role == STAGE_ROLE {
-        let (_, server) = context.facts.connect.iter().find(|(own, _)| own == mirror.cluster().unwrap_or("connect"))?;
-        let mut logins = SecretFiles::new("/etc/cpgen/logins");
-        work["connect"] = server.for_program(&mut logins);
-        logins.mount("logins", &mut instance.storage);
+        work["listed"] = listed(values, mirror).into();
     }
+    let (_, server) = context.facts.connect.iter().find(|(own, _)| own == mirror.cluster().unwrap_or("connect"))?;
+    let mut logins = SecretFiles::new("/etc/cpgen/logins");
+    work["connect"] = server.for_program(&mut logins);
+    logins.mount("logins", &mut instance.storage);
     config.text("mirror.json", format!("{work}\n"));
     let checked = program_plan(context, &COMPONENT, plan.role, &shared);
     instance.add_files(context, &checked, config, Files::default(), findings);

@@ -20,7 +20,7 @@ use super::section::ExternalKafka;
 pub(crate) use check::check;
 pub(crate) use clients::check as check_clients;
 pub(crate) use connectors::{BYTES, ELIGIBLE, MARK, connector_names, expand};
-pub(crate) use copies::{SHORTEN, copy_matcher, equip_workers};
+pub(crate) use copies::{SHORTEN, copy_matcher, equip_workers, listed};
 pub(crate) use names::Names;
 
 /// A copy of another Kafka cluster. Topics keep their names.
@@ -44,7 +44,7 @@ pub struct Mirror {
     /// is read-only.
     pub schemas: bool,
     /// The copies follow the configuration of their source. `false`: `topics` may list them, and only retention, cleanup policy,
-    /// record size and compression follow, unless `topics` names them.
+    /// compression and the limits on records follow, unless `topics` names them.
     pub sync_topic_configs: bool,
     /// Copies that have records also follow a shorter retention or a compaction of their source, which deletes records. `false`:
     /// their retention only grows.
@@ -55,6 +55,9 @@ pub struct Mirror {
     pub connect: Option<String>,
     /// The most tasks that copy records.
     pub tasks: Count,
+    /// Let the provisioning watcher restart its failed tasks, with pauses that grow from ten seconds to ten minutes. Each restart
+    /// can copy some records twice.
+    pub restart_on_failure: bool,
     /// Further properties of its connectors: `producer.override.compression.type: gzip`.
     pub config: IndexMap<String, String>,
 }
@@ -74,6 +77,7 @@ impl Default for Mirror {
             rpo_seconds: Count(300),
             connect: None,
             tasks: Count(4),
+            restart_on_failure: false,
             config: IndexMap::new(),
         }
     }

@@ -1,6 +1,7 @@
 package dev.cpgen.mirror;
 
 import dev.cpgen.operations.Check;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.common.TopicPartition;
 
 /** The target of a mirror takes the place of its source. */
@@ -20,6 +22,7 @@ final class Failover {
     private final Side target;
     private final Syncs syncs;
     private final Parity parity;
+    private final Stalls stalls;
     private final Quiet quiet;
 
     Failover(Work work, Side source, Side target, Duration quietTime) {
@@ -27,6 +30,7 @@ final class Failover {
         this.source = source;
         this.target = target;
         syncs = new Syncs(work.name);
+        stalls = new Stalls(work, source, target);
         parity = new Parity(source, target);
         quiet = new Quiet(source, "the source", work.groups::has, quietTime);
     }
@@ -36,14 +40,28 @@ final class Failover {
     }
 
     /** Returns what keeps the copy from being the whole source. */
-    List<String> gaps(Copy copy) throws ExecutionException, InterruptedException {
+    List<String> gaps(Copy copy) throws ExecutionException, InterruptedException, IOException {
         Set<String> reasons = new TreeSet<>(copy.faults());
         if (reasons.isEmpty()) reasons.addAll(parity.faults(copy));
         if (copy.topics.isEmpty()) reasons.add("the login of the mirror sees no topic in the source");
         copy.uncopied.keySet().forEach(one -> reasons.add("topic " + one.topic() + " has records without a copy"));
+        stalls.find(copy).forEach(stall -> reasons.add(stall.toString()));
+        skipped(copy).forEach(one -> reasons.add("topic " + one.topic() + " has records without a copy"));
         reasons.addAll(new Groups(source, work.groups::has, copy.topics.keySet()).unfitFor(target));
         reasons.addAll(new Groups(target, work.groups::has, copy.topics.keySet()).consumers("the copy"));
         return new ArrayList<>(reasons);
+    }
+
+    /** A sync can lie beyond a record that the copy has refused, and the offset of the connector cannot. */
+    private Set<TopicPartition> skipped(Copy copy) throws IOException, InterruptedException {
+        Map<TopicPartition, Long> next = new HashMap<>();
+        new Connectors(work)
+                .offsets()
+                .ifPresent(done -> copy.syncs.forEach((partition, sync) -> {
+                    long offset = done.getOrDefault(partition, -1L);
+                    if (offset < sync.source) next.put(partition, offset + 1);
+                }));
+        return Fingerprint.first(source.records(), next).keySet();
     }
 
     void catchUp() throws InterruptedException {
@@ -68,7 +86,7 @@ final class Failover {
     }
 
     /** Returns the copy, which the stopped mirror has left complete. */
-    private Copy whole(String remedy) throws ExecutionException, InterruptedException {
+    private Copy whole(String remedy) throws ExecutionException, InterruptedException, IOException {
         Copy copy = look();
         List<String> reasons = quiet.clients(copy.topics);
         reasons.addAll(gaps(copy));
@@ -84,12 +102,20 @@ final class Failover {
             if (fenced.isPresent()) return List.of();
             List<String> reasons = new Connectors(work).notIn("STOPPED");
             if (!reasons.isEmpty()) return reasons;
+            Map<String, Config> sources = new HashMap<>();
             if (work.isSourceLost) new Loss(work, target).printRecords();
-            else setOffsets(whole("Apply the values with `state: running`, and fail over again"));
+            else {
+                Copy copy = whole("Apply the values with `state: running`, and fail over again");
+                setOffsets(copy);
+                sources.putAll(source.configs(copy.topics.keySet()));
+            }
+            Check.insist(() -> new Restoration(work, target).run(sources));
             target.fence(work.name);
             System.out.println("Start the consumers on this platform, and then the producers.");
             return List.of();
         });
+        // Brokers may forbid deletions, and the failover is complete without this one.
+        Check.await(target.deletion(Set.of(Notes.topic(work.name))), Duration.ofSeconds(10));
     }
 
     private void setOffsets(Copy copy) throws ExecutionException, InterruptedException {

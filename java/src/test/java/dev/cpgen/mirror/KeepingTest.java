@@ -2,6 +2,7 @@ package dev.cpgen.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,28 +11,24 @@ import dev.cpgen.operations.Check;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Phaser;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** A copy keeps what its source keeps, and no step goes on where it does not. */
 class KeepingTest extends TwoClusters {
     private static final String SAME = "retention.ms=-1;max.message.bytes=5000000";
     private static final String COMPACT = "cleanup.policy=compact;max.message.bytes=5000000";
-    private static final String[] SHOWN = {Retention.POLICY, Retention.TIME, Retention.BYTES, Retention.RECORD_SIZE};
-
-    /** Makes both clients as MirrorMaker does, and returns that of the source. */
-    private static CopyAdmin sourceAdmin(Map<String, Object> more) {
-        new CopyAdmin(Map.of("bootstrap.servers", west.address, "cpgen.target.of", "test")).close();
-        Map<String, Object> settings = new HashMap<>(more);
-        settings.putAll(Map.of("bootstrap.servers", east.address, "cpgen.source.of", "test"));
-        return new CopyAdmin(settings);
-    }
+    private static final String[] SHOWN = {Retention.POLICY, Retention.TIME, Retention.BYTES};
 
     /** Lets the mirror refresh a topic, and expects these properties of its copy. */
     private static void refreshes(String topic, Map<String, Object> settings, String expected) throws Exception {
@@ -79,20 +76,20 @@ class KeepingTest extends TwoClusters {
     void aCopyWithRecordsIsShortenedOrCompactedOnlyIfTheMirrorMay() throws Exception {
         Map<String, Object> may = Map.of("cpgen.shorten", "true");
         mirrored("grows", "a89", "a89", "", "retention.bytes=1000");
-        refreshes("grows", Map.of(), "delete -1 -1 5000000");
+        refreshes("grows", Map.of(), "delete -1 -1");
         mirrored("shrinks", "a89", "a89", "retention.ms=200000000;retention.bytes=1000", "");
-        refreshes("shrinks", Map.of(), "delete 604800000 -1 5000000");
-        refreshes("shrinks", may, "delete 200000000 1000 5000000");
+        refreshes("shrinks", Map.of(), "delete 604800000 -1");
+        refreshes("shrinks", may, "delete 200000000 1000");
         mirrored("compacts", "a89", "a89", "cleanup.policy=compact;retention.ms=5", "");
-        refreshes("compacts", Map.of(), "delete -1 -1 5000000");
-        refreshes("compacts", may, "compact 5 -1 5000000");
+        refreshes("compacts", Map.of(), "delete -1 -1");
+        refreshes("compacts", may, "compact 5 -1");
         mirrored(
                 "expires",
                 "a89",
                 "a89",
                 "cleanup.policy=compact,delete;retention.ms=200000000",
                 "cleanup.policy=compact");
-        refreshes("expires", Map.of(), "compact -1 -1 5000000");
+        refreshes("expires", Map.of(), "compact -1 -1");
     }
 
     @Test
@@ -102,9 +99,10 @@ class KeepingTest extends TwoClusters {
             west.create(topic, 1);
         }
         Map<String, Object> listed = Map.of("cpgen.listed", "listed:max.message.bytes,listed:cleanup.policy");
-        refreshes("empty", Map.of(), "compact,delete 5 -1 5000000");
-        refreshes("unsynced", listed, "compact,delete 604800000 -1 5000000");
-        refreshes("listed", listed, "delete 604800000 -1 1048588");
+        refreshes("empty", Map.of(), "compact,delete 5 -1");
+        refreshes("unsynced", listed, "compact,delete 604800000 -1");
+        refreshes("listed", listed, "delete 604800000 -1");
+        assertEquals("1048588", west.properties("listed", Retention.RECORD_SIZE));
     }
 
     /** Returns what the drill objects to. The later stages of a failover must find the same. */
@@ -114,10 +112,6 @@ class KeepingTest extends TwoClusters {
         Failover failover = new Failover(work, east.side, west.side, QUIET);
         assertEquals(Set.copyOf(reasons), Set.copyOf(failover.gaps(failover.look())));
         return String.join("\n", reasons);
-    }
-
-    private static void has(String text, String part) {
-        assertTrue(text.contains(part), text);
     }
 
     @Test
@@ -163,34 +157,15 @@ class KeepingTest extends TwoClusters {
         has(faults(mirrored("roomy", "a1 b2", "b2", roomy, roomy)), "roomy-0 lacks records");
     }
 
-    /** Fails over, empties the former source, and returns the log of that. It ends with the number of records that are left. */
-    private static String failback(Work work) throws Exception {
-        state = "STOPPED";
-        if (west.side.fencedAt(work.name).isEmpty()) west.side.fence(work.name);
-        PrintStream console = System.out;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setOut(new PrintStream(log, true, UTF_8));
-        try {
-            new Failback(work, west.side, east.side, QUIET).empty();
-        } catch (Refusal refusal) {
-            System.out.println(refusal.getMessage());
-        } finally {
-            System.setOut(console);
-        }
-        TopicPartition partition = new TopicPartition(work.name, 0);
-        return log.toString(UTF_8) + "left: "
-                + east.side.records().ends(List.of(partition)).get(partition);
-    }
-
     @Test
     void failbackDeletesNoRecordThatTheOtherSideLacks() throws Exception {
         Work head = mirrored("back-head", "a1 b2 c3 d4", "c3 d4", "", SAME);
         String log = failback(head);
-        has(log, "back-head-0 may have no copy from offset 0 to 1");
-        has(log, "--discard-uncopied\nleft: 4");
+        has(log, "never copied: back-head-0 from offset 0 to 1");
+        has(log, "each --discard above\nleft: 4");
         head.discardsUncopied = true;
         log = failback(head);
-        has(log, "To discard: back-head-0");
+        has(log, "To discard: never copied: back-head-0");
         has(log, "left: 0");
 
         log = failback(mirrored("back-middle", "a1 b2 c3", "a1 c3", "", SAME));
@@ -213,15 +188,79 @@ class KeepingTest extends TwoClusters {
         has(failback(cleaned), "left: 0");
     }
 
+    private static void trim(String topic, long offset) throws Exception {
+        var before = Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(offset));
+        west.admin.deleteRecords(before).all().get();
+    }
+
     @Test
-    void moreKeysThanFitIntoMemoryAreComparedInParts() throws Exception {
-        mirrored("keys", "a1 b2 c3 d4 e5 f6 g7", "a1 c3 d4 f6 g7", COMPACT, COMPACT);
-        TopicPartition partition = new TopicPartition("keys", 0);
-        Fingerprint first =
-                Fingerprint.first(east.side.records(), Map.of(partition, 0L)).get(partition);
-        try (Comparison comparison = new Comparison(east.side, west.side, 2)) {
-            has(comparison.ofKeys(partition, first, new Syncs.Sync(6, 4)).toString(), "from offset 1 to 4");
+    void failbackAcceptsWhatWasCopiedAndItsOwnTopicGivesUp() throws Exception {
+        String week = "retention.ms=604800000";
+        String full = SAME + ";retention.bytes=10";
+        String roomy = SAME + ";retention.bytes=100000";
+        Map<String, String> settings = Map.of("old", week, "late", week, "crowded", full, "spacious", roomy);
+        for (String topic : settings.keySet()) {
+            mirrored(topic, "a1 b2 c89", "a1 b2 c89", settings.get(topic), settings.get(topic));
+            trim(topic, 2);
         }
+        has(failback(work("old")), "left: 0");
+        has(failback(work("crowded")), "left: 0");
+        has(failback(work("spacious")), "no longer there: spacious-0 from offset 0 to 1");
+        east.write(records("late", "d3"));
+        String log = failback(work("late"));
+        has(log, "never copied: late-0 from offset 3 to 3");
+        has(log, "left: 4");
+    }
+
+    private static List<String> ranges(String log) {
+        assertFalse(log.contains("--discard-uncopied"), log);
+        return List.of(log.replaceFirst("(?s).*?  --discard (\\S+).*", "$1").split(",", -1));
+    }
+
+    @Test
+    void aWaiverEndsAtWhatTheDrillHasPrinted() throws Exception {
+        Work work = mirrored("waived", "a1", "a1", "", SAME);
+        east.write(records("waived", "b2 c3"));
+        work.discards = ranges(failback(work));
+        east.write(records("waived", "d4"));
+        String log = failback(work);
+        has(log, "left: 4");
+        work.discards = ranges(log);
+        has(failback(work), "left: 0");
+
+        // The new topic has other records at the same offsets.
+        east.write(records("waived", "a1 x2 y3 z4"));
+        has(failback(work), "left: 4");
+    }
+
+    @Test
+    void readersWorkSideBySideReportProgressAndGoOnAfterAnError() throws Exception {
+        List<TopicPartition> partitions = Records.partitions(Map.of("unread", 2));
+        Readers<Integer> readers = new Readers<>(east.side, west.side, Duration.ofMillis(10));
+        Phaser both = new Phaser(2);
+        CompletableFuture<String> progress = new CompletableFuture<>();
+        PrintStream console = System.out;
+        System.setOut(new PrintStream(new ByteArrayOutputStream(), true, UTF_8) {
+            @Override
+            public void println(String line) {
+                progress.complete(line);
+            }
+        });
+        try {
+            assertThrows(
+                    ExecutionException.class,
+                    () -> readers.read(partitions, (partition, originals, copies) -> {
+                        both.arriveAndAwaitAdvance();
+                        if (partition.partition() == 0) return 1;
+                        throw new TimeoutException(progress.join());
+                    }));
+        } finally {
+            System.setOut(console);
+        }
+        has(progress.get(), "Compared 1 of 2 partitions");
+        assertEquals(
+                Map.of(partitions.get(0), 1, partitions.get(1), 2),
+                readers.read(partitions, (partition, originals, copies) -> 2));
     }
 
     @Test

@@ -1,17 +1,25 @@
 package dev.cpgen.mirror;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.cpgen.common.Refusal;
 import dev.cpgen.provision.state.Endpoint;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
@@ -30,6 +38,9 @@ abstract class TwoClusters {
     /** The state of all connectors. */
     static volatile String state;
 
+    /** Other answers of Connect, by path. */
+    static final Map<String, String> ANSWERS = new ConcurrentHashMap<>();
+
     private static HttpServer connect;
 
     @BeforeAll
@@ -40,7 +51,9 @@ abstract class TwoClusters {
         west = new Broker(folder.resolve("west"), rarely);
         connect = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         connect.createContext("/", exchange -> {
-            byte[] body = ("{\"connector\":{\"state\":\"" + state + "\"}}").getBytes(UTF_8);
+            String usual = "{\"connector\":{\"state\":\"" + state + "\"}}";
+            byte[] body = ANSWERS.getOrDefault(exchange.getRequestURI().getPath(), usual)
+                    .getBytes(UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -92,6 +105,42 @@ abstract class TwoClusters {
         west.write(inCopy);
         sync(topic, topic, inSource.size() - 1, inCopy.size() - 1);
         return work(topic);
+    }
+
+    static void has(String text, String part) {
+        assertTrue(text.contains(part), text);
+    }
+
+    /** Fails over, empties the former source, and returns the log of that. It ends with the number of records that are left. */
+    static String failback(Work work) throws Exception {
+        state = "STOPPED";
+        if (west.side.fencedAt(work.name).isEmpty()) west.side.fence(work.name);
+        PrintStream console = System.out;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(log, true, UTF_8));
+        try {
+            new Failback(work, west.side, east.side, QUIET).empty();
+        } catch (Refusal refusal) {
+            System.out.println(refusal.getMessage());
+        } finally {
+            System.setOut(console);
+        }
+        TopicPartition partition = new TopicPartition(work.name, 0);
+        return log.toString(UTF_8) + "left: "
+                + east.side.records().ends(List.of(partition)).get(partition);
+    }
+
+    /** Makes both clients as MirrorMaker does, and returns that of the source. */
+    static CopyAdmin sourceAdmin(Map<String, Object> more) {
+        Map<String, Object> settings =
+                new HashMap<>(Map.of("bootstrap.servers", east.address, "cpgen.source.of", "test"));
+        settings.putAll(more);
+        targetAdmin(settings.get("cpgen.source.of")).close();
+        return new CopyAdmin(settings);
+    }
+
+    static CopyAdmin targetAdmin(Object mirror) {
+        return new CopyAdmin(Map.of("bootstrap.servers", west.address, "cpgen.target.of", mirror));
     }
 
     static void sync(String mirror, String topic, long source, long copy) throws Exception {
