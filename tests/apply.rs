@@ -27,7 +27,7 @@ fn run(folder: &Folder, kubectl: Option<&str>, args: &[&str]) -> Run {
         std::fs::set_permissions(folder.0.join("bin/kubectl"), PermissionsExt::from_mode(0o755)).unwrap();
     }
     let mut command = folder.command(args);
-    command.env("PATH", folder.0.join("bin"));
+    command.env("PATH", folder.0.join("bin")).env("KUBERC", "kuberc");
     finish(command, b"")
 }
 
@@ -79,6 +79,7 @@ fn calls_that_write_state_their_flags_and_the_uid() {
     let run = run(&folder, Some(kubectl), &["apply", "--yes", "-n", "n", "--accept", "missing-requirement"]);
     let calls = folder.read("calls");
     assert!(run.code == 3 && calls.contains("--prune=false --server-side=false"), "{}\n{calls}", run.stderr);
+    assert!(calls.contains("create --dry-run=none"), "{calls}");
     let raw = "delete --interactive=false --raw /apis/coordination.k8s.io/v1/namespaces/n/leases/";
     assert!(calls.contains(raw) && calls.contains(r#""preconditions":{"uid":"u1"}"#), "{calls}");
 }

@@ -39,6 +39,13 @@ pub struct Target {
     pub is_verbose: bool,
 }
 
+/// Returns the flag against a kuberc's dry run. It is left out without a kuberc, because scripts that guard kubectl take any
+/// `--dry-run` for harmless.
+fn no_dry_run() -> &'static [&'static str] {
+    let is_in_home = || std::env::home_dir().is_some_and(|home| home.join(".kube/kuberc").exists());
+    if std::env::var_os("KUBERC").is_some() || is_in_home() { &["--dry-run=none"] } else { &[] }
+}
+
 /// Starts kubectl for each call. A kuberc can change the default of any flag, so calls that write state theirs.
 pub struct Process {
     target: Target,
@@ -128,8 +135,8 @@ impl Process {
             return Ok(String::new());
         }
         let list = json!({ "apiVersion": "v1", "kind": "List", "items": objects });
-        let dry_run = if is_dry_run { "--dry-run=server" } else { "--dry-run=none" };
-        self.run_in(namespace, &[arguments, &[dry_run, "-f", "-"]].concat(), list.to_string())
+        let dry_run = if is_dry_run { &["--dry-run=server"] } else { no_dry_run() };
+        self.run_in(namespace, &[arguments, dry_run, &["-f", "-"]].concat(), list.to_string())
     }
 
     fn run_apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode, output: &[&str]) -> Result<String> {
@@ -282,15 +289,14 @@ impl Kubectl for Process {
             Patch::Merge(body) => ("--type=merge", body),
             Patch::Json(body) => ("--type=json", body),
         };
-        let arguments = ["patch", &name.to_string(), kind, "--dry-run=none", "-p", &body.to_string()];
-        self.run_in(namespace, &arguments, String::new()).map(drop)
+        let arguments = ["patch", &name.to_string(), kind, "-p", &body.to_string()];
+        self.run_in(namespace, &[&arguments, no_dry_run()].concat(), String::new()).map(drop)
     }
 
     fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
         let cascade = if cascade == Cascade::Orphan { "--cascade=orphan" } else { "--cascade=background" };
-        let flags =
-            [cascade, "--ignore-not-found", "--wait=false", "--force=false", "--grace-period=-1", "--dry-run=none"];
-        self.run_for(namespace, &[&self.deletion(), &flags[..]].concat(), names).map(drop)
+        let flags = [cascade, "--ignore-not-found", "--wait=false", "--force=false", "--grace-period=-1"];
+        self.run_for(namespace, &[&self.deletion(), &flags[..], no_dry_run()].concat(), names).map(drop)
     }
 
     /// Only a raw request can name a UID. It fails for an irregular plural, and if the server's URL has a path, as under Rancher.

@@ -126,7 +126,10 @@ fn folder(stand: &mut Stand) -> Result<String> {
         )
     };
     ensure!(images()? == "confluentinc/cp-kafka:8.3.0\n", "{}", images()?);
-    apply(&["upgrade", "--rollback"])?.ends(0, &["to 01-new-controllers", "to 00-current"])?;
+    // Simulated nodes cannot tell their metadata version.
+    apply(&["upgrade", "--rollback"])?.ends(1, &["the metadata version is unknown", "--accept version-order"])?;
+    apply(&["upgrade", "--rollback", "--accept", "version-order"])?
+        .ends(0, &["to 01-new-controllers", "to 00-current"])?;
     ensure!(images()? == "confluentinc/cp-kafka:7.9.2\n", "{}", images()?);
     apply(&["upgrade", "--accept", "metadata"])?.ends(0, &["01-new-controllers: ", "metadata-version", "complete"])?;
     apply(&["upgrade", "--rollback"])?.ends(1, &["is not rolled back"])?;

@@ -213,8 +213,7 @@ fn lost_source(stand: &mut Stand) -> Result<String> {
     scale("1")?;
     east.wait(cluster, 400)?;
     let back = plan(cluster, &east, "back", &["failover", "--back"])?;
-    Applier::start(cluster, &[&format!("{back}/01-drill")])?
-        .ends(1, &["never copied: ", "--discard "])?;
+    Applier::start(cluster, &[&format!("{back}/01-drill")])?.ends(1, &["never copied: ", "--discard "])?;
     let back = plan(cluster, &east, "back", &["failover", "--back", "--discard-uncopied"])?;
     Applier::start(cluster, &[&back, "--accept", "empty"])?.ends(0, &["To discard: "])?;
     wait("the copy in the old source", Duration::from_secs(120), || {

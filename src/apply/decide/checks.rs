@@ -101,6 +101,7 @@ impl Checks {
     pub fn require(&mut self, objects: &[Object]) {
         // Kubernetes chooses the PersistentVolumes.
         self.required.extend(referenced(objects).filter(|requirement| requirement.kind != "PersistentVolume"));
+        self.required.sort_by_key(|requirement| requirement.kind);
     }
 
     /// Returns the checks before these pods stop. `diff` has the risks of that.
