@@ -205,8 +205,9 @@ pub fn replace(waiter: &Waiter, name: &ObjectRef, may_stop: &mut MayStop) -> Res
         let mut again = stable_since.map_or(FOLLOW, |since| (since + settled).saturating_sub(turn.waited));
         if let Some(next) = old.first().filter(|_| again.is_zero()) {
             may_stop(next)?;
-            delete(session, &[next], Cascade::Background)?;
+            // A call that fails may still have deleted the pod.
             (stable_since, again) = (None, FOLLOW);
+            delete(session, &[next], Cascade::Background)?;
         }
         Ok(if is_complete { Look::Complete } else { Look::Waiting { state: rollout.text, again } })
     })
