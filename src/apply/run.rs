@@ -165,6 +165,10 @@ impl Run<'_> {
                 Some(snapshot) => cluster.completed(snapshot, &task.needs())?,
                 None => cluster.snapshot(&task.needs(), &standing.ownership.rendered)?,
             };
+            // Another program may have applied other values between two stages.
+            if number > 0 && task.stage().is_some() && !standing.record.is_current(snapshot.carried()) {
+                return Err(changed("the platform", options));
+            }
             let mut decision = decide::task(route, number, &standing, inputs(self.session, &snapshot))?;
             decision.heading.iter().for_each(|line| console.say(line));
             self.approval.object(&decision.objections);
