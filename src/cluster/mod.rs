@@ -12,6 +12,7 @@ mod request;
 mod tunnel;
 mod watch;
 
+use std::collections::HashSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
@@ -104,8 +105,8 @@ fn compare_and_delete<K: Kubectl + ?Sized>(
     cascade: Cascade,
 ) -> Result<()> {
     let live = kubectl.get(namespace, &references(seen))?;
-    let is_seen = |live: &&Value| seen.iter().any(|own| own["metadata"]["uid"] == live["metadata"]["uid"]);
-    match live.iter().find(|live| !is_seen(live)) {
+    let uids: HashSet<&Value> = seen.iter().map(|own| &own["metadata"]["uid"]).collect();
+    match live.iter().find(|live| !uids.contains(&live["metadata"]["uid"])) {
         Some(other) => Err(Error::new(ErrorKind::Conflict, format!("{} has another UID now", ObjectRef::of(other)))),
         None => kubectl.delete(namespace, &references(&Vec::from_iter(&live)), cascade),
     }

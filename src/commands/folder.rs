@@ -17,7 +17,7 @@ use super::{Failure, files};
 use crate::apply::LoadedPlan;
 use crate::check::Checked;
 use crate::emit::directory::listing;
-use crate::manifest::{Object, is_carried_values, is_runner, rank};
+use crate::manifest::{Object, component_label, is_carried_values, is_runner, rank};
 use crate::model::defaults;
 use crate::pipeline::{self, carried};
 use crate::plan::folder::{self, PLAN};
@@ -114,8 +114,9 @@ fn has_all_of_its_values(objects: &[Object]) -> bool {
     let Some(expected) = carried.and_then(|config_map| render(&config_map.value)) else { return false };
     let present: BTreeSet<(&str, &str)> = objects.iter().map(identity).collect();
     // The carried values lack topics, users and their like, so they need not render the Job that these objects serve.
-    let provisions =
-        objects.iter().any(|object| component(object) == "provisioning" && !object.name().ends_with("-index"));
+    let provisions = objects
+        .iter()
+        .any(|object| component_label(&object.value) == "provisioning" && !object.name().ends_with("-index"));
     expected.objects().iter().all(|object| present.contains(&identity(object)))
         && (!provisions || present.contains(&("Job", "provisioning")))
 }
@@ -143,9 +144,5 @@ fn render(config_map: &Value) -> Option<Checked> {
 
 /// The name of a Job ends in the checksum of its content, so its component stands for it.
 fn identity(object: &Object) -> (&str, &str) {
-    (object.kind(), if object.kind() == "Job" { component(object) } else { object.name() })
-}
-
-fn component(object: &Object) -> &str {
-    object.value["metadata"]["labels"]["app.kubernetes.io/name"].as_str().unwrap_or_default()
+    (object.kind(), if object.kind() == "Job" { component_label(&object.value) } else { object.name() })
 }

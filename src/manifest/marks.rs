@@ -35,6 +35,11 @@ pub(crate) fn is_carried_values(object: &Value) -> bool {
         && labels["app.kubernetes.io/part-of"] == "confluent-platform"
 }
 
+/// Returns the component that an object is labelled with. Empty if it has none.
+pub(crate) fn component_label(object: &Value) -> &str {
+    object["metadata"]["labels"]["app.kubernetes.io/name"].as_str().unwrap_or_default()
+}
+
 /// True for the objects of the GitOps runner. They have the label of the platform, but no plan applies or prunes them.
 pub(crate) fn is_runner(object: &Value) -> bool {
     let labels = &object["metadata"]["labels"];

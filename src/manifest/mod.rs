@@ -19,7 +19,8 @@ pub(crate) use checksum::{config_maps, name_jobs, stamp_pods};
 pub use labels::{label, labels_at, selects};
 pub use manifests::Manifests;
 pub(crate) use marks::{
-    CARRIED_VALUES, drop_marks, is_carried_values, is_kept, is_mark, is_runner, is_same_platform, keep_marks,
+    CARRIED_VALUES, component_label, drop_marks, is_carried_values, is_kept, is_mark, is_runner, is_same_platform,
+    keep_marks,
 };
 pub(crate) use namespace::is_cluster_wide;
 pub use namespace::place;

@@ -18,14 +18,10 @@ use crate::apply::{Error, LoadedPlan, Result, shortened};
 use crate::change::accept::Objection;
 use crate::change::risks::{MEASURED, RiskName};
 use crate::cluster::ObjectRef;
-use crate::manifest::Object;
+use crate::manifest::{Object, component_label};
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::owner;
 use crate::plan::format::Action;
-
-fn component(object: &Value) -> &str {
-    label(object, "app.kubernetes.io/name").unwrap_or_default()
-}
 
 impl Chooser<'_> {
     /// True in the runner, unless a plan has left work that only cpgen can do.
@@ -45,8 +41,9 @@ impl Chooser<'_> {
     /// Returns the objects before a change. The manifests do not carry topics, users, connectors, schemas and queries.
     pub fn before_change(&self, running: &Running) -> Vec<Value> {
         let snapshot = self.inputs.snapshot;
-        let has_entries =
-            |object: &&Value| object["kind"] == "ConfigMap" && ["provisioning", "ksql"].contains(&component(object));
+        let has_entries = |object: &&Value| {
+            object["kind"] == "ConfigMap" && ["provisioning", "ksql"].contains(&component_label(object))
+        };
         let with_scale = |rendered: &Value| {
             let mut object = rendered.clone();
             let live = Some(rendered).filter(|set| is_node_set(set)).and_then(|set| snapshot.find(&ObjectRef::of(set)));
@@ -107,7 +104,7 @@ impl Chooser<'_> {
         let differing = |objects: &[Object]| {
             // The manifests do not carry the topics and users that these objects were rendered from.
             let known: Vec<Object> =
-                objects.iter().filter(|object| component(&object.value) != "provisioning").cloned().collect();
+                objects.iter().filter(|object| component_label(&object.value) != "provisioning").cloned().collect();
             self.inventory(&known).differences(&known)
         };
         let matching = |objects: &[Object]| {
