@@ -173,6 +173,7 @@
               <classifier>provisioning</classifier>
               <includes>
                 <include>dev/cpgen/Provision*</include>
+                <include>dev/cpgen/balance/Amounts*</include>
                 <include>dev/cpgen/mirror/Guard*</include>
                 <include>dev/cpgen/mirror/Names*</include>
                 <include>dev/cpgen/mirror/Records*</include>

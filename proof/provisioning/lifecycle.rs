@@ -66,9 +66,9 @@ fn the_last_values_win(platform: &Platform) {
     let offsets = platform.must("kafka-get-offsets", "--topic payments");
     assert_eq!(offsets, "payments:0:1\n");
     platform.must("kafka-configs", "--alter --user shop --add-config SCRAM-SHA-512=[password=locked]");
-    cluster
-        .job("")
-        .ends(0, &["drift, would remove ACLs: deny all on topic salaries", "drift, would get a new password"]);
+    // Only a login would show that password, and an unchanged Job tries none.
+    let repeated = cluster.job("").ends(0, &["drift, would remove ACLs: deny all on topic salaries"]);
+    assert!(!repeated.contains("password"), "{repeated}");
     cluster.cron_job("").ends(1, &["user shop: would remove ACLs", "user shop: would get a new password"]);
 }
 

@@ -70,7 +70,7 @@ final class Watch {
     }
 
     void serve(int port) throws IOException, InterruptedException {
-        MetricsServer.start(port, this::page);
+        MetricsServer.start(port, out -> out.write(page()));
         String known = "";
         while (true) {
             String trouble = "";

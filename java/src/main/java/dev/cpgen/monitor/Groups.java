@@ -1,5 +1,8 @@
 package dev.cpgen.monitor;
 
+import java.io.IOException;
+import java.io.Writer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,43 +23,60 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
-/** Measures how far consumer groups are behind. A round takes a few requests to each broker, however many groups there are. */
+/** Measures how far consumer groups are behind. A round takes a few requests to each broker for every 500 groups. */
 final class Groups {
+    /** Kafka's answers are several times as large as the offsets in them. */
+    private static final int GROUPS_PER_REQUEST = 500;
+
     /** Names of groups to leave out. A final `*` matches any ending. */
     private final List<String> ignored;
 
+    private final boolean hasPartitions;
     private final Map<TopicPartition, History> histories = new HashMap<>();
     private Map<TopicPartition, Long> starts = Map.of();
     private ExecutionException problem;
-    private volatile String page = "";
+    /** Null unless the last round has ended. */
+    private volatile Lags lags;
 
-    Groups(List<String> ignored) {
+    Groups(List<String> ignored, boolean hasPartitions) {
         this.ignored = ignored;
+        this.hasPartitions = hasPartitions;
     }
 
-    /** Returns the metrics of the last round. */
-    String page() {
-        return page;
+    /** Writes the metrics of the last round. */
+    void write(Writer page) throws IOException {
+        Lags last = lags;
+        if (last != null) last.write(page);
     }
 
     /** Measures all groups. If some cannot be measured, the others are, before this fails. */
     void measure(Admin admin) throws Exception {
         problem = null;
-        String now = "";
+        Lags now = null;
         try {
             now = read(admin);
         } finally {
-            page = now;
+            lags = now;
         }
         if (problem != null) throw problem;
     }
 
-    private String read(Admin admin) throws Exception {
-        Set<String> names = list(admin);
-        Map<String, Map<TopicPartition, Long>> committed = committed(admin, names);
-        Map<String, Integer> newer = new TreeMap<>();
+    private Lags read(Admin admin) throws Exception {
+        List<String> names = new ArrayList<>(list(admin));
+        Lags now = new Lags();
+        Map<String, Map<TopicPartition, Long>> committed = new TreeMap<>();
+        // All groups share one object for each partition.
+        Map<TopicPartition, TopicPartition> shared = new HashMap<>();
+        for (int from = 0; from < names.size(); from += GROUPS_PER_REQUEST) {
+            List<String> some = names.subList(from, Math.min(names.size(), from + GROUPS_PER_REQUEST));
+            committed.putAll(committed(admin, some, shared));
+            admin.describeConsumerGroups(some).describedGroups().forEach((name, answer) -> {
+                ConsumerGroupDescription group = get(answer, null);
+                if (group != null) now.members.put(name, group.members().size());
+            });
+        }
         try {
-            if (NewerGroups.isAvailable()) NewerGroups.read(admin, this::isWanted, committed, newer);
+            if (NewerGroups.isAvailable()) NewerGroups.read(admin, this::isWanted, committed, now.members);
         } catch (ExecutionException error) {
             problem = error;
         }
@@ -72,32 +92,12 @@ final class Groups {
         ends.forEach((partition, end) ->
                 histories.computeIfAbsent(partition, key -> new History()).add(end, time));
 
-        Metric members = new Metric("kminion_kafka_consumer_group_members", "gauge", "Members of the group");
-        admin.describeConsumerGroups(names).describedGroups().forEach((name, answer) -> {
-            ConsumerGroupDescription group = get(answer, null);
-            if (group != null) members.add(group.members().size(), "group_id", name);
-        });
-        newer.forEach((name, count) -> members.add(count, "group_id", name));
-        Metric lags = new Metric(
-                "kminion_kafka_consumer_group_topic_partition_lag",
-                "gauge",
-                "Records of the partition that the group has not read");
-        Metric sums = new Metric(
-                "kminion_kafka_consumer_group_topic_lag", "gauge", "Records of the topic that the group has not read");
-        Metric seconds = new Metric(
-                "cpgen_consumer_group_topic_lag_seconds",
-                "gauge",
-                "For how long the oldest record that the group has not read has been there");
-        Metric deleted = new Metric(
-                "cpgen_consumer_group_topic_deleted_records",
-                "gauge",
-                "Records that were deleted before the group has read them");
         committed.forEach((group, offsets) -> {
-            Map<String, Behind> topics = new TreeMap<>();
+            Map<String, Lags.Behind> topics = new TreeMap<>();
             offsets.forEach((partition, offset) -> {
                 Long end = ends.get(partition);
                 if (end == null) return;
-                Behind topic = topics.computeIfAbsent(partition.topic(), name -> new Behind());
+                Lags.Behind topic = topics.computeIfAbsent(partition.topic(), name -> new Lags.Behind(group, name));
                 long lag = Math.max(0, end - offset);
                 topic.records += lag;
                 topic.deleted += Math.max(0, before.getOrDefault(partition, 0L) - offset);
@@ -105,24 +105,11 @@ final class Groups {
                     long age = time - histories.get(partition).since(offset, time);
                     topic.nanos = Math.max(topic.nanos, age);
                 }
-                String number = Integer.toString(partition.partition());
-                lags.add(lag, "group_id", group, "topic_name", partition.topic(), "partition_id", number);
+                if (hasPartitions) topic.partitions.put(partition.partition(), lag);
             });
-            topics.forEach((name, topic) -> {
-                String[] labels = {"group_id", group, "topic_name", name};
-                sums.add(topic.records, labels);
-                seconds.add(topic.nanos / 1_000_000_000, labels);
-                deleted.add(topic.deleted, labels);
-            });
+            now.topics.addAll(topics.values());
         });
-        return "" + members + sums + lags + seconds + deleted;
-    }
-
-    /** How far a group is behind in a topic. */
-    private static final class Behind {
-        long records;
-        long deleted;
-        long nanos;
+        return now;
     }
 
     private Set<String> list(Admin admin) throws Exception {
@@ -146,18 +133,17 @@ final class Groups {
                 : name.equals(pattern);
     }
 
-    private Map<String, Map<TopicPartition, Long>> committed(Admin admin, Set<String> names) {
+    private Map<String, Map<TopicPartition, Long>> committed(Admin admin, List<String> names, Map<TopicPartition, TopicPartition> shared) {
         Map<String, ListConsumerGroupOffsetsSpec> request = new HashMap<>();
         for (String name : names) request.put(name, new ListConsumerGroupOffsetsSpec());
         Map<String, Map<TopicPartition, Long>> committed = new TreeMap<>();
-        if (request.isEmpty()) return committed;
         ListConsumerGroupOffsetsResult answer = admin.listConsumerGroupOffsets(request);
         for (String name : names) {
             Map<TopicPartition, Long> offsets = new HashMap<>();
             Map<TopicPartition, OffsetAndMetadata> own =
                     get(answer.partitionsToOffsetAndMetadata(name), Map.<TopicPartition, OffsetAndMetadata>of());
             own.forEach((partition, offset) -> {
-                if (offset != null) offsets.put(partition, offset.offset());
+                if (offset != null) offsets.put(shared.computeIfAbsent(partition, same -> same), offset.offset());
             });
             committed.put(name, offsets);
         }

@@ -1,5 +1,8 @@
 package dev.cpgen.monitor;
 
+import java.io.IOException;
+import java.io.Writer;
+
 /** A metric in the text format of Prometheus. */
 public final class Metric {
     private final String name;
@@ -33,6 +36,12 @@ public final class Metric {
         else text.append(value);
         text.append('\n');
         return this;
+    }
+
+    /** Writes the lines so far, and forgets them. */
+    void moveTo(Writer page) throws IOException {
+        page.write(text.toString());
+        text.setLength(0);
     }
 
     @Override

@@ -1,30 +1,39 @@
 package dev.cpgen.monitor;
 
 import com.sun.net.httpserver.HttpServer;
+import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Executors;
-import java.util.function.Supplier;
 
 /** Serves a page of metrics, behind those of the process. */
 public final class MetricsServer {
     private MetricsServer() {}
 
-    public static void start(int port, Supplier<String> metrics) throws IOException {
+    /** Writes metrics while they are sent. */
+    public interface Page {
+        void write(Writer page) throws IOException;
+    }
+
+    public static void start(int port, Page metrics) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(port), 0);
         server.setExecutor(Executors.newFixedThreadPool(4));
         server.createContext("/metrics", exchange -> {
-            byte[] page = (ofProcess() + metrics.get()).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-            exchange.sendResponseHeaders(200, page.length);
-            try (OutputStream body = exchange.getResponseBody()) {
-                body.write(page);
-            }
+            // 0 stands for any length.
+            exchange.sendResponseHeaders(200, 0);
+            Writer page =
+                    new BufferedWriter(new OutputStreamWriter(exchange.getResponseBody(), StandardCharsets.UTF_8));
+            page.write(ofProcess());
+            metrics.write(page);
+            // After an error the page stays unfinished, so that Prometheus does not take a part for the whole.
+            page.close();
         });
         server.start();
     }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.cpgen.common.Client;
 import dev.cpgen.common.Scrubber;
 import dev.cpgen.common.Trouble;
+import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,9 +23,9 @@ public final class Monitor {
     private Admin admin;
     private volatile boolean isComplete;
 
-    private Monitor(Properties client, List<String> ignored) {
+    private Monitor(Properties client, List<String> ignored, boolean hasPartitions) {
         this.client = client;
-        groups = new Groups(ignored);
+        groups = new Groups(ignored, hasPartitions);
         probe = new Probe(client);
     }
 
@@ -50,8 +52,8 @@ public final class Monitor {
         client.putAll(Client.read(login));
         List<String> ignored = new ArrayList<>();
         settings.path("ignoredGroups").forEach(name -> ignored.add(name.asText()));
-        Monitor monitor = new Monitor(client, ignored);
-        MetricsServer.start(port, monitor::page);
+        Monitor monitor = new Monitor(client, ignored, settings.path("partitions").asBoolean(true));
+        MetricsServer.start(port, monitor::write);
         JsonNode topic = settings.path("probe");
         if (topic.isObject())
             monitor.probe(topic.path("topic").asText(), topic.path("replicas").asInt());
@@ -112,10 +114,11 @@ public final class Monitor {
         }
     }
 
-    private String page() {
-        return new Metric("kminion_exporter_up", "gauge", "1 if the last round measured all consumer groups")
-                        .add(isComplete ? 1 : 0)
-                + groups.page()
-                + probe.page();
+    private void write(Writer page) throws IOException {
+        new Metric("kminion_exporter_up", "gauge", "1 if the last round measured all consumer groups")
+                .add(isComplete ? 1 : 0)
+                .moveTo(page);
+        groups.write(page);
+        page.write(probe.page());
     }
 }

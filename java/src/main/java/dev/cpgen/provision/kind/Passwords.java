@@ -111,7 +111,9 @@ final class Passwords {
                 boolean isRecorded = checksum.equals(last.checksum);
                 UserScramCredentialAlteration part = new UserScramCredentialUpsertion(
                         scram.name, new ScramCredentialInfo(mechanism, Logins.ITERATIONS), password);
-                if (!isNew && ((isRecorded && checksum.equals(confirmed.get(name))) || logins.works(scram, password))) {
+                // A login takes a connection of its own, so only the runs that are about drift try each password.
+                boolean isTrusted = isRecorded && (report.isOnlyCompared(name) || checksum.equals(confirmed.get(name)));
+                if (!isNew && (isTrusted || logins.works(scram, password))) {
                     confirmed.put(name, checksum);
                 } else if (isOlder && !isRecorded) {
                     report.await(name, "another pod has a later version of its Secret.");

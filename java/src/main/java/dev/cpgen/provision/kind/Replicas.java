@@ -53,7 +53,7 @@ final class Replicas {
     private final Configs configs;
     private final Reassignments reassignments;
     private final Set<String> throttled = new TreeSet<>();
-    private long lastNote = System.nanoTime();
+    private final MoveProgress progress = new MoveProgress();
 
     Replicas(Admin admin, State state, Rates rates, Writer writer, Report report) {
         this.admin = admin;
@@ -87,7 +87,7 @@ final class Replicas {
             if (different.contains(partition.topic()) || throttled.contains(partition.topic()))
                 moving.add(partition.topic());
         }
-        if (!moving.isEmpty()) note(running.size());
+        if (!moving.isEmpty()) progress.print(admin, running);
         running.keySet().removeIf(partition -> !throttled.contains(partition.topic()));
         Copies copies = Copies.read(admin, running);
         follow(moving, copies, own);
@@ -120,15 +120,6 @@ final class Replicas {
         }
         if (hasThrottled) rates.follow(copies, throttle);
         if (!changes.isEmpty()) configs.write(changes);
-    }
-
-    /** Says once a minute how far the moves are. */
-    private void note(int partitions) {
-        if (System.nanoTime() - lastNote < 60_000_000_000L) return;
-        lastNote = System.nanoTime();
-        System.out.println(
-                "Partitions that still move: " + partitions + ". A higher provisioning.moveThrottle makes it faster,"
-                        + " except on brokers that have a rate of their own.");
     }
 
     /** Starts to move replicas, and returns the topics that move. */

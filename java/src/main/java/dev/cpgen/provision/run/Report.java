@@ -56,6 +56,11 @@ public final class Report {
         return !isDryRun && !compared.contains(name);
     }
 
+    /** True if the values of an entry are as recorded, and this run neither looks for drift nor repairs it. */
+    public boolean isOnlyCompared(String name) {
+        return compared.contains(name);
+    }
+
     /** Runs a step whose changes of these entries are no repair of drift, such as a new password. */
     public void enforce(Set<String> names, Writer.Action step) throws Exception {
         Set<String> lifted = new HashSet<>();
