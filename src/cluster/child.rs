@@ -38,7 +38,7 @@ fn read_all(pipe: Option<impl Read + Send + 'static>) -> Receiver<String> {
         let mut bytes = Vec::new();
         // After an error, the exit code or the parser of the output reports it.
         let _ = pipe.map(|mut pipe| pipe.read_to_end(&mut bytes));
-        sender.send(String::from_utf8_lossy(&bytes).into_owned())
+        sender.send(String::from_utf8(bytes).unwrap_or_else(|broken| String::from_utf8_lossy(broken.as_bytes()).into()))
     });
     receiver
 }

@@ -4,6 +4,7 @@
 //! The module is public only for the tests, which implement the trait with a cluster in memory. It is not a stable API.
 
 mod aim;
+mod batches;
 mod child;
 mod error;
 mod parallel;
@@ -47,7 +48,12 @@ pub trait Kubectl: Send + Sync {
     /// Lists objects of several kinds in one call. A kind that is forbidden or unknown is in [`Listing::unread`].
     fn list(&self, query: &Query) -> Result<Listing>;
 
-    /// Returns those of the named objects that exist.
+    /// Like [`Kubectl::list`], for many megabytes of ConfigMaps. It may take more calls.
+    fn list_large(&self, query: &Query) -> Result<Listing> {
+        self.list(query)
+    }
+
+    /// Returns those of the named objects that exist, in any order.
     fn get(&self, namespace: &str, names: &[ObjectRef]) -> Result<Vec<Value>>;
 
     /// Returns the names and keys of those objects of a kind that exist, or of all if `names` is empty. This is the only

@@ -10,12 +10,13 @@ use std::time::Duration;
 use kube_verdict::source::visible;
 use serde_json::{Value, json};
 
+use super::batches::{self, BURST, MOST_NAMES, MOST_OBJECTS};
 use super::child::{self, Finished};
 use super::request::plural;
 use super::watch::Watch;
 use super::{
     ApplyMode, Cascade, Error, ErrorKind, Exec, Kubectl, Listing, Logs, ObjectRef, Outline, Patch, Query, Result,
-    Server, Tunnel, at_once, compare_and_delete, references,
+    Server, Tunnel, at_once, both, compare_and_delete, references,
 };
 use crate::manifest::json::{text, unpacked};
 
@@ -52,13 +53,16 @@ pub struct Process {
     /// The minor version of kubectl itself, once it has said it.
     client_minor: OnceLock<u32>,
     served: OnceLock<String>,
+    /// True if raw requests reach the API server of the context.
+    takes_raw: OnceLock<bool>,
     watch: Mutex<Option<Watch>>,
 }
 
 impl Process {
     /// Makes no call. Without a context, each call goes to the one that is current then.
     pub fn new(target: Target) -> Process {
-        Process { target, client_minor: OnceLock::new(), served: OnceLock::new(), watch: Mutex::new(None) }
+        let (client_minor, served, takes_raw, watch) = Default::default();
+        Process { target, client_minor, served, takes_raw, watch }
     }
 
     /// Stays with the context that is current now, even if another terminal changes it. Whatever writes needs this.
@@ -117,26 +121,47 @@ impl Process {
         self.run(&[arguments, &[&format!("--namespace={namespace}")]].concat(), input, LIMIT)
     }
 
-    /// Runs a command with the names of objects as arguments. Without names, there is nothing to do.
+    /// Runs a command with the names of objects as arguments.
     fn run_for(&self, namespace: &str, arguments: &[&str], names: &[ObjectRef]) -> Result<String> {
-        // Windows limits a command line to 32,767 characters.
-        const MOST_NAMES: usize = 100;
-        let run_chunk = |names: &[ObjectRef]| {
-            let names: Vec<String> = names.iter().map(ObjectRef::to_string).collect();
-            let all: Vec<&str> = arguments.iter().copied().chain(names.iter().map(String::as_str)).collect();
-            self.run_in(namespace, &all, String::new())
-        };
-        names.chunks(MOST_NAMES).map(run_chunk).collect()
+        let names: Vec<String> = names.iter().map(ObjectRef::to_string).collect();
+        let all: Vec<&str> = arguments.iter().copied().chain(names.iter().map(String::as_str)).collect();
+        self.run_in(namespace, &all, String::new())
     }
 
-    /// Runs a command that reads objects from standard input.
+    /// Runs a command that reads objects from standard input. Like kubectl, it goes on after an object that is refused.
     fn feed(&self, namespace: &str, arguments: &[&str], objects: &[&Value], is_dry_run: bool) -> Result<String> {
-        if objects.is_empty() {
-            return Ok(String::new());
-        }
-        let list = json!({ "apiVersion": "v1", "kind": "List", "items": objects });
         let dry_run = if is_dry_run { &["--dry-run=server"] } else { no_dry_run() };
-        self.run_in(namespace, &[arguments, dry_run, &["-f", "-"]].concat(), list.to_string())
+        let (arguments, mut results) = ([arguments, dry_run, &["-f", "-"]].concat(), Vec::new());
+        for list in batches::of_objects(objects) {
+            let result = self.run_in(namespace, &arguments, list);
+            let is_lost = result.as_ref().is_err_and(|error| error.kind == ErrorKind::Unavailable);
+            results.push(result);
+            if is_lost {
+                break;
+            }
+        }
+        results.into_iter().collect()
+    }
+
+    /// Lists ConfigMaps as the API server sends them. kubectl takes ten times as long to decode and print them.
+    fn raw_config_maps(&self, query: &Query) -> Option<Vec<Value>> {
+        // A raw request drops the path of the server's URL. Under Rancher, it would reach another cluster.
+        let has_no_path = |url: &str| url.trim_end_matches('/').matches('/').count() == 2;
+        let is_in_pod = self.target.context.is_none() && std::env::var_os("KUBERNETES_SERVICE_HOST").is_some();
+        let takes_raw = || self.url().is_ok_and(|url| url.map_or(is_in_pod, |url| has_no_path(&url)));
+        let namespace =
+            query.namespace.as_ref().filter(|_| query.fields.is_empty() && *self.takes_raw.get_or_init(takes_raw))?;
+        let selector = query.label_selector().replace('=', "%3D").replace(',', "%2C");
+        let url = format!("/api/v1/namespaces/{namespace}/configmaps?labelSelector={selector}");
+        let list: Value = self.run(&["get", "--raw", &url], String::new(), LIMIT).ok()?.parse().ok()?;
+        let mut items =
+            Some(list).filter(|list| list["kind"] == "ConfigMapList" && list["items"].is_array()).map(unpacked)?;
+        for item in items.iter_mut().filter_map(Value::as_object_mut) {
+            item.extend([("apiVersion".to_owned(), "v1".into()), ("kind".to_owned(), "ConfigMap".into())]);
+            // Snapshots compare the fields in the order in which kubectl prints them.
+            item.sort_keys();
+        }
+        Some(items)
     }
 
     fn run_apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode, output: &[&str]) -> Result<String> {
@@ -248,16 +273,42 @@ impl Kubectl for Process {
         Ok(Listing { objects: objects_in(&finished.stdout)?, ..listing })
     }
 
+    fn list_large(&self, query: &Query) -> Result<Listing> {
+        let (maps, kinds): (Vec<String>, Vec<String>) =
+            query.kinds.iter().cloned().partition(|kind| kind == "configmap");
+        let (maps, others) = (Query { kinds: maps, ..query.clone() }, Query { kinds, ..query.clone() });
+        let of_maps = || match maps.kinds.first().and_then(|_| self.raw_config_maps(&maps)) {
+            Some(objects) => Ok(Listing { objects, ..Listing::default() }),
+            None => self.list(&maps),
+        };
+        let (maps, others) = both(of_maps, || self.list(&others));
+        let (mut listing, others) = (maps?, others?);
+        listing.objects.extend(others.objects);
+        listing.unread.extend(others.unread);
+        Ok(listing)
+    }
+
     fn get(&self, namespace: &str, names: &[ObjectRef]) -> Result<Vec<Value>> {
-        objects_in(&self.run_for(
-            namespace,
-            &["get", "--ignore-not-found", "--show-managed-fields", "-o", "json"],
-            names,
-        )?)
+        let arguments = ["get", "--ignore-not-found", "--show-managed-fields", "-o", "json"];
+        let found =
+            at_once(&batches::of_names(names), |names| objects_in(&self.run_for(namespace, &arguments, names)?));
+        Ok(found.into_iter().collect::<Result<Vec<_>>>()?.into_iter().flatten().collect())
     }
 
     fn outlines(&self, namespace: &str, kind: &str, names: &[&str]) -> Result<Vec<Outline>> {
-        let arguments = [&["get", kind], names, &["--ignore-not-found", OUTLINES]].concat();
+        let flags = ["--ignore-not-found", OUTLINES];
+        let by_arguments =
+            |names: &&[&str]| self.run_in(namespace, &[&["get", kind], *names, &flags].concat(), String::new());
+        let by_file = |names: &&[&str]| {
+            let secret = |name| json!({ "apiVersion": "v1", "kind": "Secret", "metadata": { "name": name } });
+            let list = json!({ "apiVersion": "v1", "kind": "List", "items": Vec::from_iter(names.iter().map(secret)) });
+            self.run_in(namespace, &[&["get", "-f", "-"][..], &flags].concat(), list.to_string())
+        };
+        let outputs = match names.len() {
+            ..=BURST => vec![by_arguments(&names)],
+            _ if kind.eq_ignore_ascii_case("secret") => at_once(&Vec::from_iter(names.chunks(MOST_OBJECTS)), by_file),
+            _ => at_once(&Vec::from_iter(names.chunks(BURST)), by_arguments),
+        };
         let outline = |line: &str| {
             let mut words = line.split(' ').map(str::to_owned);
             let mut outline = Outline { name: words.next()?, keys: words.collect(), ..Outline::default() };
@@ -266,7 +317,7 @@ impl Kubectl for Process {
             outline.is_default = outline.keys.remove("*");
             Some(outline)
         };
-        Ok(self.run_in(namespace, &arguments, String::new())?.lines().filter_map(outline).collect())
+        Ok(outputs.into_iter().collect::<Result<String>>()?.lines().filter_map(outline).collect())
     }
 
     fn apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
@@ -296,7 +347,8 @@ impl Kubectl for Process {
     fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
         let cascade = if cascade == Cascade::Orphan { "--cascade=orphan" } else { "--cascade=background" };
         let flags = [cascade, "--ignore-not-found", "--wait=false", "--force=false", "--grace-period=-1"];
-        self.run_for(namespace, &[&self.deletion(), &flags[..], no_dry_run()].concat(), names).map(drop)
+        let arguments = [&self.deletion(), &flags[..], no_dry_run()].concat();
+        names.chunks(MOST_NAMES).try_for_each(|names| self.run_for(namespace, &arguments, names).map(drop))
     }
 
     /// Only a raw request can name a UID. It fails for an irregular plural, and if the server's URL has a path, as under Rancher.
