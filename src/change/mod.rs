@@ -3,6 +3,7 @@
 
 pub(crate) mod accept;
 mod entries;
+pub(crate) mod keys;
 mod leftovers;
 mod mirrors;
 mod offsets;
@@ -13,6 +14,7 @@ pub(crate) mod risks;
 mod schemas;
 mod state;
 mod statements;
+mod summary;
 mod teams;
 
 use kube_verdict::diff::{Diff, Object, Outcome, diff};
@@ -23,6 +25,7 @@ pub use entries::name_entries;
 use replication::{Shift, Shifts};
 use state::State;
 pub(crate) use state::{SECTIONS, is_state_file, plain};
+pub(crate) use summary::summary;
 
 use crate::model::component::provisioning::{COMPONENT, WATCHER};
 use crate::model::resolved::STAGE_LABEL;
@@ -32,7 +35,9 @@ pub fn assess(old: Vec<Object>, new: Vec<Object>, minor: Minor) -> (Diff, Findin
     let mut diff = diff(old, new, minor);
     let [old, new] = sides(&diff);
     let (before, after) = (|| old.iter().copied(), || new.iter().copied());
-    let states = [State::read(before()), State::read(after())];
+    let earlier = State::read(before());
+    let later = State::read_after(&earlier, after());
+    let states = [earlier, later];
     let entries = |section| states.each_ref().map(|state| state.entries(section));
     let mut risks = kafka_verdict::change::risks(before(), after(), teams::topics(&states));
     risks.extend(Shifts::read(&states, [&old, &new]).risks());
@@ -58,7 +63,7 @@ fn sides(diff: &Diff) -> [Vec<&Object>; 2] {
     [side(|outcome| outcome.old.as_ref()), side(|outcome| outcome.new.as_ref())]
 }
 
-fn is_watcher(object: &Object) -> bool {
+pub(crate) fn is_watcher(object: &Object) -> bool {
     let labels = &object.stored["metadata"]["labels"];
     labels["app.kubernetes.io/name"] == COMPONENT.name && labels["app.kubernetes.io/component"] == WATCHER
 }

@@ -6,10 +6,13 @@ use std::collections::BTreeMap;
 use kafka_verdict::change::{Count, Replication, Setting};
 use kube_verdict::diff::{Diff, Id, Object, Risk, Stake};
 use kube_verdict::source::excerpt;
+use serde_json::Value;
 
-use super::state::State;
+use super::state::{State, is_state_file};
 
 pub(crate) const RULE: &str = "replication-stays";
+/// The connectors of mirrors have this property.
+const ALIAS: &str = "source.cluster.alias";
 
 /// A setting on both sides.
 #[derive(Clone, Debug)]
@@ -49,7 +52,9 @@ pub(crate) struct Shifts {
 impl Shifts {
     pub fn of(diff: &Diff) -> Shifts {
         let [old, new] = super::sides(diff);
-        Shifts::read(&[State::read(old.iter().copied()), State::read(new.iter().copied())], [&old, &new])
+        let states =
+            [&old, &new].map(|side| State::read(side.iter().copied().filter(|one| may_have_shifts(&one.stored))));
+        Shifts::read(&states, [&old, &new])
     }
 
     pub(super) fn read(states: &[State; 2], objects: [&[&Object]; 2]) -> Shifts {
@@ -112,12 +117,19 @@ fn risk(mut shifts: Vec<&Shift>) -> Risk {
     Risk { stake: Stake::Data, object: first.new.workload.clone(), rule: RULE, sentence, instead }
 }
 
+/// False for the objects of provisioning, which can be large, unless they have the connector of a mirror.
+pub(crate) fn may_have_shifts(object: &Value) -> bool {
+    let mut files = object["data"].as_object().into_iter().flatten().filter(|(name, _)| is_state_file(name));
+    object["metadata"]["labels"]["app.kubernetes.io/name"] != "provisioning"
+        || files.any(|(_, text)| text.as_str().is_some_and(|text| text.contains(ALIAS)))
+}
+
 /// Returns the settings of the topics that the connectors of mirrors keep for themselves.
 fn of_mirrors(state: &State) -> Vec<Setting> {
     let mut settings = Vec::new();
     for ((platform, _), (id, connector)) in state.entries("connectors") {
         let text = |property: &str| connector["config"][property].as_str();
-        let Some(alias) = text("source.cluster.alias") else { continue };
+        let Some(alias) = text(ALIAS) else { continue };
         let (property, topic) = match text("connector.class").and_then(|class| class.rsplit('.').next()) {
             Some("MirrorSourceConnector") if text("offset-syncs.topic.location") == Some("target") => {
                 ("offset-syncs.topic.replication.factor", format!("mm2-offset-syncs.{alias}.internal"))

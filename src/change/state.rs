@@ -1,6 +1,7 @@
 //! The state that the Jobs of each side want: topics, users, connectors, schemas, statements.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
+use std::rc::Rc;
 
 use kube_verdict::diff::{Id, Object};
 use serde_json::Value;
@@ -12,7 +13,8 @@ struct Part<'o> {
     id: &'o Id,
     /// Namespace and name of the platform.
     platform: String,
-    content: Value,
+    text: &'o str,
+    content: Rc<Value>,
 }
 
 /// The entries of a section by platform and name, each with its ConfigMap. They may move between those of a platform.
@@ -21,13 +23,22 @@ pub type Entries<'s> = BTreeMap<(&'s str, &'s str), (&'s Id, &'s Value)>;
 impl<'o> State<'o> {
     /// Reads the ConfigMaps of a state.
     pub fn read(objects: impl Iterator<Item = &'o Object>) -> State<'o> {
+        State::read_after(&State(Vec::new()), objects)
+    }
+
+    /// Like [`State::read`]. It shares the parts that are the same in `earlier`.
+    pub fn read_after(earlier: &State, objects: impl Iterator<Item = &'o Object>) -> State<'o> {
+        let known: HashMap<&Id, &Part> = earlier.0.iter().map(|part| (part.id, part)).collect();
         let parts = objects.filter(|object| object.id.kind == "ConfigMap").flat_map(|object| {
             let files = object.stored.get("data").and_then(Value::as_object).into_iter().flatten();
             let own = files.filter(|(name, _)| is_state_file(name));
             own.filter_map(|(_, text)| {
                 let label = object.stored.pointer("/metadata/labels/cpgen.dev~1platform").and_then(Value::as_str);
                 let platform = format!("{}/{}", object.id.namespace, label.unwrap_or_default());
-                Some(Part { id: &object.id, platform, content: serde_json::from_str(text.as_str()?).ok()? })
+                let text = text.as_str()?;
+                let same = known.get(&object.id).filter(|part| part.text == text).map(|part| part.content.clone());
+                let content = same.or_else(|| serde_json::from_str(text).ok().map(Rc::new))?;
+                Some(Part { id: &object.id, platform, text, content })
             })
         });
         State(parts.collect())
@@ -35,7 +46,7 @@ impl<'o> State<'o> {
 
     /// Returns the ConfigMaps with their content.
     pub fn parts(&self) -> impl Iterator<Item = (&Id, &Value)> {
-        self.0.iter().map(|part| (part.id, &part.content))
+        self.0.iter().map(|part| (part.id, &*part.content))
     }
 
     /// Returns the entries of a section.

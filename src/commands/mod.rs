@@ -174,7 +174,7 @@ impl Output {
     pub fn warn(&mut self, findings: kube_verdict::source::Findings) {
         let sorted = without_secrets(findings);
         if !sorted.is_empty() {
-            self.messages.push_str(&report(&sorted, self.colour));
+            self.messages.push_str(&crate::terminal::folded_report(&sorted, self.colour));
         }
     }
 }

@@ -2,7 +2,7 @@
 
 mod window;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 
 use annotate_snippets::renderer::DEFAULT_LINE_NUM_STYLE;
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
@@ -15,12 +15,38 @@ use window::window;
 /// character nor a line of megabytes reaches the terminal. `colour` adds ANSI colours.
 /// Of the findings of one rule, only the first 25 are shown.
 pub fn report(findings: &[Finding], colour: bool) -> String {
+    draw(findings.iter().map(|finding| (finding, String::new())), colour)
+}
+
+/// Like [`report`]. Many warnings with the same sentence are one, with their number and their first places.
+pub(crate) fn folded_report(findings: &[Finding], colour: bool) -> String {
+    const FEW: usize = 3;
+    let mut equal: HashMap<(&str, &str), Vec<&Finding>> = HashMap::new();
+    for warning in findings.iter().filter(|finding| finding.severity == Severity::Warning) {
+        equal.entry((warning.rule, &warning.sentence)).or_default().push(warning);
+    }
+    let shown = findings.iter().filter_map(|finding| {
+        let group = equal.get(&(finding.rule, &finding.sentence)).filter(|_| finding.severity == Severity::Warning);
+        let Some([first, others @ ..]) = group.map(Vec::as_slice).filter(|group| group.len() > FEW) else {
+            return Some((finding, String::new()));
+        };
+        std::ptr::eq(*first, finding).then(|| {
+            let places = Vec::from_iter(others.iter().take(FEW).filter_map(|other| whereabouts(other)));
+            let rest = if others.len() > FEW { ", …" } else { "" };
+            (finding, format!("\nnote: the same in {} more places: {}{rest}", others.len(), places.join(", ")))
+        })
+    });
+    draw(shown, colour)
+}
+
+/// Draws findings, each with the text that follows it.
+fn draw<'f>(findings: impl Iterator<Item = (&'f Finding, String)>, colour: bool) -> String {
     let (mut text, mut counts) = (String::new(), BTreeMap::new());
-    for finding in findings {
+    for (finding, note) in findings {
         let count = counts.entry((finding.severity, finding.rule)).or_insert(0);
         *count += 1;
         if *count <= MOST_REPEATS {
-            text.push_str(&format!("{}\n\n", one(finding, colour)));
+            text.push_str(&format!("{}{note}\n\n", one(finding, colour)));
         }
     }
     for ((_, rule), count) in counts.into_iter().filter(|(_, count)| *count > MOST_REPEATS) {

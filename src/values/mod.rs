@@ -7,6 +7,7 @@
 //! still reads YAML 1.1.
 
 mod build;
+mod compare;
 mod cursor;
 mod decode;
 mod default;

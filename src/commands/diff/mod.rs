@@ -14,6 +14,7 @@ use kube_verdict::source::{Findings, visible};
 use super::{Failure, Output, validate};
 use crate::change::{assess, name_entries};
 use crate::cli::{Diff, FailOn};
+use crate::emit::report::DiffFormat;
 
 /// Compares both sides and reports the differences. The exit code is 0, or 1 if there is a difference that `--fail-on`
 /// names, or more for errors, as in `kubectl diff`.
@@ -40,6 +41,9 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
         output
             .messages
             .push_str(&format!("note: `accept.{}` accepts nothing that this comparison finds\n", visible(key)));
+    }
+    if args.output != DiffFormat::Json {
+        report::put_machinery_last(&mut diff);
     }
     output.text = report::report(args.output, &diff, &reviews).into_bytes();
     let harms = !diff.risks.is_empty() || reviews.iter().any(|review| review.loses_claims);

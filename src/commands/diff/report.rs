@@ -1,27 +1,53 @@
 //! Adds the reviews to the report of a comparison.
 
-use kube_verdict::diff::Diff;
+use std::collections::HashSet;
+
+use kube_verdict::diff::{Diff, Id, Outcome, Step};
 use kube_verdict::source::{counted, markdown_prose, markdown_text, visible};
 use serde_json::{Value, json};
 
 use super::review::Review;
 use crate::apply::decide::Stages;
+use crate::change::SECTIONS;
 use crate::emit::report::DiffFormat;
+use crate::manifest::component_label;
 use crate::plan::format::{Rollback, Stage};
 use crate::plan::visible_lines;
+
+/// Each change of a topic renames a Job and changes checksums. Those objects come last, and that their pods read the new files
+/// goes without saying.
+pub fn put_machinery_last(diff: &mut Diff) {
+    let is_of_provisioning = |outcome: &Outcome| {
+        outcome.new.iter().chain(&outcome.old).any(|one| component_label(&one.stored) == "provisioning")
+    };
+    let names_entries = |outcome: &Outcome| {
+        let mut fields = outcome.changes.iter().filter_map(|change| change.path.0.first());
+        fields.any(|field| matches!(field, Step::Field(section) if SECTIONS.contains(&section.as_str())))
+    };
+    diff.outcomes
+        .sort_by_key(|outcome| is_of_provisioning(outcome) && outcome.refusals.is_empty() && !names_entries(outcome));
+    let own: HashSet<&Id> =
+        diff.outcomes.iter().filter(|outcome| is_of_provisioning(outcome)).map(|outcome| &outcome.id).collect();
+    diff.stale.retain(|stale| stale.keeps_old || !own.contains(&stale.config));
+}
 
 pub fn report(format: DiffFormat, diff: &Diff, reviews: &[Review]) -> String {
     let mut report = format.report(diff);
     let sections = || reviews.iter().flat_map(sections);
+    let edits = || reviews.iter().filter(|review| !review.summary.is_empty()).map(edits);
     match format {
-        // The summary stays the last line of the text, and the first line of a comment.
+        // The counts stay the last line of the text, and the first line of a comment.
         DiffFormat::Text => {
             let summary = report.trim_end().rfind('\n').map_or(0, |end| end + 1);
             report.insert_str(summary, &sections().map(|section| section.text()).collect::<String>());
+            report.insert_str(0, &edits().map(|section| section.text()).collect::<String>());
         }
         DiffFormat::Markdown => {
             let after_summary = report.find('\n').map_or(0, |end| end + 1);
-            report.insert_str(after_summary, &sections().map(|section| section.markdown()).collect::<String>());
+            report.insert_str(
+                after_summary,
+                &edits().chain(sections()).map(|section| section.markdown()).collect::<String>(),
+            );
         }
         DiffFormat::Json => {
             let platforms = reviews.iter().filter(|review| !self::sections(review).is_empty()).map(json);
@@ -58,6 +84,10 @@ impl Section {
         let parts = [items, advice, yaml].into_iter().filter(|part| !part.is_empty());
         format!("\n### {}\n{}", markdown_text(&self.title), parts.map(|part| format!("\n{part}")).collect::<String>())
     }
+}
+
+fn edits(review: &Review) -> Section {
+    Section { title: format!("What changes in {}", name(review)), items: review.summary.clone(), ..Section::default() }
 }
 
 fn sections(review: &Review) -> Vec<Section> {

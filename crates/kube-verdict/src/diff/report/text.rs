@@ -3,17 +3,10 @@ use super::words::{because, claims, fate, origin, restart, risk, stale, status, 
 use crate::diff::{Diff, Outcome, Refusal};
 use crate::source::visible;
 
-/// Returns the changes that many objects share, one paragraph for every object that differs otherwise, then what is
-/// at risk, the effects on pods and PVCs, and a summary.
+/// Returns what is at risk and the effects on pods and PVCs, then the changes that many objects share, one paragraph for every
+/// object that differs otherwise, and a summary.
 pub fn text(diff: &Diff) -> String {
-    let Lines { shared, objects } = lines(diff);
     let mut text = String::new();
-    for (line, count) in shared {
-        text.push_str(&format!("changed {count} objects\n  {line}\n"));
-    }
-    for (outcome, lines) in objects {
-        object(outcome, &lines, &mut text);
-    }
     if !diff.risks.is_empty() {
         text.push_str("\nData or service at risk:\n");
         for one in &diff.risks {
@@ -40,10 +33,16 @@ pub fn text(diff: &Diff) -> String {
             text.push_str(&format!("  {line}\n"));
         }
     }
-    if !text.is_empty() {
-        text.push('\n');
+    let Lines { shared, objects } = lines(diff);
+    let mut changes = String::new();
+    for (line, count) in shared {
+        changes.push_str(&format!("changed {count} objects\n  {line}\n"));
     }
-    text + &summary(diff) + "\n"
+    for (outcome, lines) in objects {
+        object(outcome, &lines, &mut changes);
+    }
+    let parts = [text.trim_start(), &changes].into_iter().filter(|part| !part.is_empty());
+    parts.map(|part| format!("{part}\n")).collect::<String>() + &summary(diff) + "\n"
 }
 
 fn object(outcome: &Outcome, lines: &[String], text: &mut String) {
