@@ -1,6 +1,8 @@
 //! The check that every platform passes before it leaves: what would the API server say, and do the objects find each
 //! other?
 
+use std::sync::Arc;
+
 use kube_verdict::admission::{PodSecurity, pod_faults, size_fault};
 use kube_verdict::references::{self, Scope};
 use kube_verdict::schema::{Fault, Minor, Resource, Schemas, resources};
@@ -12,10 +14,10 @@ use crate::manifest::{Manifests, Object};
 
 pub use crate::moved::in_check::*;
 
-/// Objects without errors. Only [`check`] creates this type.
+/// Objects without errors. Only [`check`] creates this type. Copies share the objects.
 #[derive(Clone, Debug)]
 pub struct Checked {
-    manifests: Manifests,
+    manifests: Arc<Manifests>,
 }
 
 impl Checked {
@@ -24,21 +26,25 @@ impl Checked {
         self.manifests.objects()
     }
 
+    pub(crate) fn shared(&self) -> Arc<Manifests> {
+        self.manifests.clone()
+    }
+
     /// Keeps only the objects for which `wanted` returns true.
     pub fn only(mut self, wanted: impl Fn(&Object) -> bool) -> Checked {
-        self.manifests.retain(wanted);
+        Arc::make_mut(&mut self.manifests).retain(wanted);
         self
     }
 
     /// Changes the objects in a way that no check depends on.
     pub(crate) fn edit(mut self, change: impl Fn(&mut Object)) -> Checked {
-        self.manifests.objects_mut().iter_mut().for_each(change);
+        Arc::make_mut(&mut self.manifests).objects_mut().iter_mut().for_each(change);
         self
     }
 
     /// Adds an object that is not for the API server but for another tool.
     pub fn with(mut self, object: Object) -> Checked {
-        self.manifests.push(object);
+        Arc::make_mut(&mut self.manifests).push(object);
         self
     }
 }
@@ -57,7 +63,7 @@ pub(crate) fn check_beside<T: Send>(
     other: impl FnOnce(&[Object]) -> T + Send,
 ) -> (Option<Checked>, Findings, T) {
     let (result, findings) = rayon::join(|| other(manifests.objects()), || judge(&manifests, minor));
-    ((!findings.has_errors()).then_some(Checked { manifests }), findings, result)
+    ((!findings.has_errors()).then_some(Checked { manifests: Arc::new(manifests) }), findings, result)
 }
 
 fn judge(manifests: &Manifests, minor: Minor) -> Findings {

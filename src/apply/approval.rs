@@ -13,6 +13,8 @@ use super::{Error, Options, Result};
 use crate::change::accept::{Acceptances, Objection};
 use crate::change::risks::RiskName;
 
+const MOST_MISSING: usize = 10;
+
 pub struct Approval<'a> {
     options: &'a Options,
     console: &'a Console<'a>,
@@ -54,9 +56,14 @@ impl<'a> Approval<'a> {
     /// Prints those of the objections that are new, and returns them.
     fn show<'o>(&mut self, objections: &'o [Objection]) -> Vec<&'o Objection> {
         let new: Vec<&Objection> = objections.iter().filter(|one| self.shown.insert(one.identity())).collect();
-        for Objection { risk, text, advice, .. } in &new {
+        // Each user can have a Secret. All other risks are shown in full, because they lose something.
+        let is_folded = new.len() > MOST_MISSING && new.iter().all(|one| one.risk == RiskName::MISSING_REQUIREMENT);
+        for Objection { risk, text, advice, .. } in &new[..if is_folded { MOST_MISSING } else { new.len() }] {
             let separator = if advice.is_empty() { "" } else { "\n  " };
             self.console.say(format!("risk[{risk}]: {text}{separator}{advice}"));
+        }
+        if is_folded {
+            self.console.say(format!("  and {} more", new.len() - MOST_MISSING));
         }
         new
     }

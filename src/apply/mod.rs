@@ -29,7 +29,7 @@ use std::time::Duration;
 use kube_verdict::source::{Findings, Severity};
 
 use crate::cluster::Aim;
-use crate::manifest::Object;
+use crate::manifest::{Manifests, Object};
 use crate::plan::format::Plan;
 use crate::plan::{Saved, Written};
 
@@ -131,7 +131,7 @@ impl From<crate::cluster::Error> for Error {
 type Result<T> = std::result::Result<T, Error>;
 
 /// The objects of each folder of a plan.
-type Folders = BTreeMap<String, Vec<Object>>;
+type Folders = BTreeMap<String, Arc<Manifests>>;
 
 /// A plan with its manifests.
 pub(crate) struct LoadedPlan {
@@ -144,14 +144,14 @@ pub(crate) struct LoadedPlan {
 impl From<Written> for LoadedPlan {
     fn from(written: Written) -> LoadedPlan {
         let values = written.folders.iter().map(|(name, folder)| (name.clone(), folder.side.save())).collect();
-        let folders = written.folders.into_iter().map(|(name, folder)| (name, folder.checked.objects().to_vec()));
+        let folders = written.folders.into_iter().map(|(name, folder)| (name, folder.checked.shared()));
         LoadedPlan { plan: written.plan, folders: Arc::new(folders.collect()), values }
     }
 }
 
 impl LoadedPlan {
     fn objects(&self, folder: &str) -> &[Object] {
-        self.folders.get(folder).map_or(&[], Vec::as_slice)
+        self.folders.get(folder).map_or(&[], |folder| folder.objects())
     }
 
     /// Returns the objects before the first stage.

@@ -98,6 +98,9 @@ impl Run<'_> {
             let Some(route) = self.present(&course)? else { return Ok(()) };
             let mut history = History::new(self.session, route.span(course.rollback_to));
             self.carry_out(&course, route, snapshot, &mut history).inspect_err(|_| history.end(Outcome::Stopped))?;
+            if !options.is_dry_run {
+                self.store.tidy();
+            }
             let last_line = match &route.ending {
                 _ if options.is_dry_run && !route.tasks.is_empty() => "dry run: nothing has been changed",
                 Ending::Complete => "complete",
@@ -121,6 +124,10 @@ impl Run<'_> {
 
     /// Shows a course, and returns its route. `None` if cpgen has nothing to do.
     fn present<'c>(&mut self, course: &'c Course) -> Result<Option<&'c Route>> {
+        if !course.summary.is_empty() {
+            let lines: String = course.summary.iter().map(|line| format!("\n  {line}")).collect();
+            self.session.console.quote(&format!("what changes:{lines}"));
+        }
         if course.shows_health {
             self.show_health();
         }
@@ -151,7 +158,7 @@ impl Run<'_> {
     }
 
     fn check(&mut self, checks: &Checks) -> Result<()> {
-        let findings = checks.judge(&self.session.cluster.facts(checks)?)?;
+        let findings = checks.judge(&self.session.cluster.facts(checks, &self.session.console)?)?;
         self.approval.note(&findings.notes);
         self.approval.object(&findings.objections);
         Ok(())
@@ -191,7 +198,7 @@ impl Run<'_> {
                     Gate::Pod(pod) => checks.repeated(Some(pod)),
                     Gate::Lock | Gate::Objects => return Ok(()),
                 };
-                approval.object_late(&checks.judge(&cluster.facts(checks)?)?.objections)
+                approval.object_late(&checks.judge(&cluster.facts(checks, console)?)?.objections)
             };
             Executor::new(session, &mut self.store, history, snapshot, look_again).run(&decision)?;
             if options.is_dry_run {
@@ -212,7 +219,7 @@ impl Run<'_> {
         shown: &Snapshot,
     ) -> Result<(Decision, Snapshot)> {
         let (session, task) = (self.session, &route.tasks[number]);
-        let Session { cluster, options, .. } = session;
+        let Session { cluster, console, options, .. } = session;
         session.confirm_lock()?;
         let mut objections = Vec::new();
         if number == 0 {
@@ -220,13 +227,13 @@ impl Run<'_> {
             if !again.has_same_way(course) {
                 return Err(changed("the platform", options));
             }
-            objections = again.checks.judge(&cluster.facts(&again.checks)?)?.objections;
+            objections = again.checks.judge(&cluster.facts(&again.checks, console)?)?.objections;
             objections.extend(again.objections);
         }
         let snapshot = cluster.snapshot(&task.needs(), &standing.ownership.rendered)?;
         let decision = decide::task(route, number, standing, inputs(session, &snapshot))?;
         objections.extend(decision.objections.iter().cloned());
-        objections.extend(decision.checks.judge(&cluster.facts(&decision.checks)?)?.objections);
+        objections.extend(decision.checks.judge(&cluster.facts(&decision.checks, console)?)?.objections);
         let has_news = self.approval.has_news(&objections);
         match decide::interference(task, standing, shown, inputs(session, &snapshot)) {
             Some(name) => Err(changed(&name, options)),

@@ -9,6 +9,7 @@ use kube_verdict::schema::Minor;
 use super::console::Console;
 use super::look::Connection;
 use super::store::lease::Lease;
+use super::store::parts::Parts;
 use super::{Error, Host, Options, Result};
 use crate::cluster::Kubectl;
 use crate::manifest::Object;
@@ -30,6 +31,7 @@ pub struct Session<'a> {
     pub host: &'a dyn Host,
     pub cluster: Connection<'a>,
     pub console: Console<'a>,
+    pub parts: Parts<'a>,
     /// `None` in a dry run.
     lease: Option<Lease<'a>>,
     /// What the user reads after Ctrl-C. `None` while the run has changed nothing.
@@ -48,13 +50,14 @@ impl<'a> Session<'a> {
             .say(format!("platform {platform} in namespace {namespace}, context {of} (Kubernetes {})", server.version));
         let minor = Minor::all().rfind(|minor| minor.number() <= server.minor.unwrap_or(u32::MAX));
         let lease = (!options.is_dry_run).then(|| Lease::new(kubectl, host, &namespace, platform));
+        let parts = Parts::new(kubectl, &namespace, platform);
         let cluster = Connection {
             kubectl,
             namespace,
             platform: platform.to_owned(),
             minor: minor.unwrap_or_else(Minor::oldest),
         };
-        Ok(Session { options, rendering, host, cluster, console, lease, after_interrupt: RefCell::default() })
+        Ok(Session { options, rendering, host, cluster, console, parts, lease, after_interrupt: RefCell::default() })
     }
 
     /// Does `work` under the lock, which is released however that ends.

@@ -1,11 +1,13 @@
 //! `cpgen apply`.
 
+use std::sync::Arc;
+
 use clap::Parser;
 use kube_verdict::source::{Findings, shell_word};
 use kube_verdict::verdict::Exceptions;
 
 use super::folder::Folder;
-use super::render::{judged, templates};
+use super::render::{Judged, judge, templates};
 use super::running::{connect, exit_code};
 use super::{Failure, Output, exceptions, input, stored};
 use crate::apply::{self, Context, Goal, Host, Options, runner};
@@ -13,7 +15,7 @@ use crate::change::risks::check_accepted;
 use crate::cli::{Apply, Cli, Command};
 use crate::cluster::{Aim, Kubectl, Target};
 use crate::passwords::{self, Secret};
-use crate::plan::Request;
+use crate::plan::{Request, Side, State};
 use crate::render::Templates;
 
 /// A command line of `cpgen apply` whose files have been read. It is public only for the tests, which run it many times against a
@@ -70,12 +72,21 @@ impl Prepared {
                 let input = input::require(&args.input, output)?;
                 let templates = templates(&args.templates, &input)?;
                 let mut findings = Findings::default();
-                let side = input::side(&input, &mut findings)?;
-                let (_, checked) = judged(&side.tree, &input, &templates, &exceptions, &mut findings)?;
-                let words = flags_of_values(args, &input, &passwords::places(&side.tree));
-                let side = stored::applicable(&side, &templates, &exceptions)?;
+                let tree = input::tree(&input, &mut findings)?;
+                let Judged { values, files, has_secrets, platform, checked } =
+                    judge(&tree, &input, &templates, &exceptions, &mut findings)?;
+                let side = Side { tree, files };
+                let secrets = if has_secrets { passwords::places(&side.tree) } else { Vec::new() };
+                let words = flags_of_values(args, &input, &secrets);
+                let state = if has_secrets {
+                    let request =
+                        Request { templates: &templates, exceptions: &exceptions, accepted: &[], cleans_up: false };
+                    State::plain(stored::applicable(&side, &templates, &exceptions)?, &request)?
+                } else {
+                    Arc::new(State { side: Arc::new(side), values, platform, checked })
+                };
                 output.warn(findings);
-                (Work::Goal(Goal::Values(side, checked.objects().to_vec()).into()), templates, words)
+                (Work::Goal(Goal::Values(state).into()), templates, words)
             }
         };
         let target =

@@ -17,7 +17,7 @@ use super::{Failure, files};
 use crate::apply::LoadedPlan;
 use crate::check::Checked;
 use crate::emit::directory::listing;
-use crate::manifest::{Object, component_label, is_carried_values, is_runner, rank};
+use crate::manifest::{Manifests, Object, component_label, is_carried_values, is_runner, rank};
 use crate::model::defaults;
 use crate::pipeline::{self, carried};
 use crate::plan::folder::{self, PLAN};
@@ -68,7 +68,7 @@ impl Folder<'_> {
         let mut folders = BTreeMap::new();
         for name in plan.edges().map(|edge| &edge.folder).chain([&plan.start]) {
             if !folders.contains_key(name) {
-                folders.insert(name.clone(), objects(&root.join(name))?);
+                folders.insert(name.clone(), Arc::new(Manifests::of(objects(&root.join(name))?)));
             }
         }
         let root = path
@@ -137,7 +137,7 @@ fn render(config_map: &Value) -> Option<Checked> {
     }
     let findings = &mut Findings::default();
     let tree = layer(tree, from_value(overlay), findings);
-    let platform =
+    let (_, platform) =
         pipeline::platform::<Findings>(&tree, None, |_, _| Ok(()), &Exceptions::new("cpgen"), findings).ok()?;
     pipeline::manifests(&platform, &Templates::default(), findings).ok()
 }

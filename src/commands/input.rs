@@ -174,22 +174,29 @@ pub fn platform(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<Platform, Failure> {
-    pipeline::platform(
-        tree,
-        None,
-        |values, findings| load_files(values, tree, input, findings).map(drop),
-        exceptions,
-        findings,
-    )
+    platform_with_files(tree, input, exceptions, findings).map(|(platform, _)| platform)
+}
+
+/// The files that values name, by [`file_key`].
+pub type Files = BTreeMap<String, Arc<Source>>;
+
+/// Like [`platform`], and returns the files that the values name.
+pub(super) fn platform_with_files(
+    tree: &Tree,
+    input: &Input,
+    exceptions: &Exceptions,
+    findings: &mut Findings,
+) -> Result<(Platform, Files), Failure> {
+    let mut files = Files::new();
+    let load = |values: &mut Values, findings: &mut Findings| {
+        load_files(values, tree, input, findings).map(|loaded| files = loaded)
+    };
+    let (_, platform) = pipeline::platform(tree, None, load, exceptions, findings)?;
+    Ok((platform, files))
 }
 
 /// Loads the files that the values name, queries and schemas, and returns them by [`file_key`].
-pub fn load_files(
-    values: &mut Values,
-    tree: &Tree,
-    input: &Input,
-    findings: &mut Findings,
-) -> Result<BTreeMap<String, Arc<Source>>, Failure> {
+pub fn load_files(values: &mut Values, tree: &Tree, input: &Input, findings: &mut Findings) -> Result<Files, Failure> {
     let mut files = BTreeMap::new();
     values.load_files(|path, name| {
         let source = load(tree, path, name, input, findings)?;

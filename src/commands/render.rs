@@ -1,4 +1,3 @@
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -98,11 +97,31 @@ pub fn judged(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<(Platform, Checked), Failure> {
-    let mut files = BTreeMap::new();
+    let Judged { platform, checked, .. } = judge(tree, input, templates, exceptions, findings)?;
+    Ok((platform, checked))
+}
+
+/// All that [`judged`] finds.
+pub(super) struct Judged {
+    pub values: Values,
+    pub files: Arc<input::Files>,
+    pub has_secrets: bool,
+    pub platform: Platform,
+    pub checked: Checked,
+}
+
+pub(super) fn judge(
+    tree: &Tree,
+    input: &Input,
+    templates: &Templates,
+    exceptions: &Exceptions,
+    findings: &mut Findings,
+) -> Result<Judged, Failure> {
+    let mut files = input::Files::new();
     let load = |values: &mut Values, findings: &mut Findings| {
         input::load_files(values, tree, input, findings).map(|loaded| files = loaded)
     };
-    let (platform, mut checked) = pipeline::build(tree, load, templates, exceptions, findings)?;
+    let (values, platform, mut checked) = pipeline::build_planned(tree, None, load, templates, exceptions, findings)?;
     let secrets = passwords::places(tree).len();
     let mut side = Side { tree: Tree::empty_map(Place::of_default()), files: Arc::new(files) };
     if secrets > 0 {
@@ -113,7 +132,7 @@ pub fn judged(
         }
     }
     findings.extend(stored::warnings(&side, &platform, templates, exceptions));
-    Ok((platform, checked))
+    Ok(Judged { values, files: side.files, has_secrets: secrets > 0, platform, checked })
 }
 
 /// Adds the objects of `gitops.runner`.

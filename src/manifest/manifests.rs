@@ -54,6 +54,10 @@ impl Manifests {
         if findings.is_empty() { Ok(manifests) } else { Err(findings) }
     }
 
+    pub(crate) fn of(objects: Vec<Object>) -> Manifests {
+        Manifests { objects }
+    }
+
     /// Keeps the objects for which `wanted` returns true.
     pub fn retain(&mut self, wanted: impl Fn(&Object) -> bool) {
         self.objects.retain(wanted);

@@ -6,8 +6,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::part::format::Count;
 use super::part::image::ImageReference;
-use super::resolved::{Context, platform_labels};
+use super::part::resources::Resources;
+use super::resolved::{Context, check_resources, platform_labels};
 use super::section::Mesh;
 
 /// Settings for Argo CD and Flux.
@@ -19,7 +21,7 @@ pub struct Gitops {
     pub runner: Option<Runner>,
 }
 
-/// The Job that carries out stages before a sync. Its pod has the placement, resources and security contexts of `provisioning`.
+/// The Job that carries out stages before a sync. Its pod has the placement and security contexts of `provisioning`.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Runner {
@@ -27,6 +29,12 @@ pub struct Runner {
     pub tool: SyncTool,
     /// An image with kubectl and the version of cpgen that renders: `registry.example.com/cpgen:0.3.0-runner`.
     pub image: ImageReference,
+    /// CPU and memory. Unset: those of `provisioning`, with more memory for a large platform.
+    #[serde(default)]
+    pub resources: Option<Resources>,
+    /// The runner gives up after so many seconds without progress. Unset: 600 for Argo CD, and 1800 for Flux.
+    #[serde(default)]
+    pub timeout_seconds: Option<Count>,
 }
 
 /// A tool that applies manifests from Git.
@@ -47,6 +55,10 @@ pub(crate) struct ResolvedRunner {
     pub annotations: IndexMap<String, String>,
     /// The pod template, without the service account and the arguments.
     pub pod: Value,
+    /// True if the user has set them for the runner.
+    pub has_own_resources: bool,
+    /// In seconds.
+    pub timeout: Option<u32>,
 }
 
 /// The `app.kubernetes.io/name` of the objects of the runner.
@@ -69,6 +81,9 @@ pub(super) fn resolve(context: &Context, findings: &mut Findings) -> Option<Reso
         let fix = "use the image of the version that `cpgen --version` prints";
         context.warning(findings, "runner-version", &["gitops", "runner", "image"], sentence, fix);
     }
+    if let Some(resources) = &runner.resources {
+        check_resources(context, &["gitops", "runner", "resources"], resources, findings);
+    }
     let mut labels = platform_labels(context);
     labels.insert("app.kubernetes.io/name".into(), RUNNER.into());
     let mut pod_labels = workload.pod_labels.clone();
@@ -84,7 +99,7 @@ pub(super) fn resolve(context: &Context, findings: &mut Findings) -> Option<Reso
         "command": ["cpgen"],
         // kubectl keeps its cache there.
         "env": [{ "name": "HOME", "value": "/tmp" }],
-        "resources": workload.resources.with_memory_request(),
+        "resources": runner.resources.as_ref().unwrap_or(&workload.resources).with_memory_request(),
         "securityContext": workload.container_security_context,
         "volumeMounts": [{ "name": "tmp", "mountPath": "/tmp" }],
     });
@@ -110,5 +125,6 @@ pub(super) fn resolve(context: &Context, findings: &mut Findings) -> Option<Reso
     }
     kube_verdict::drop_nulls(&mut pod);
     let annotations = values.defaults.annotations.clone().unwrap_or_default();
-    Some(ResolvedRunner { tool: runner.tool, labels, annotations, pod })
+    let (has_own_resources, timeout) = (runner.resources.is_some(), runner.timeout_seconds.map(|seconds| seconds.0));
+    Some(ResolvedRunner { tool: runner.tool, labels, annotations, pod, has_own_resources, timeout })
 }

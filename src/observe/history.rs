@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::record::Spread;
 use crate::cluster::{Kubectl, ObjectRef, Query, Result};
 use crate::manifest::json::text;
 
@@ -30,13 +31,16 @@ pub struct Revision {
     pub digest: String,
     /// True if its values alone do not render these manifests, because the run had `--templates` or `--exceptions`.
     pub needs_files: bool,
+    /// Where its values are, if they are too large for its own ConfigMap.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub spread: Option<Spread>,
     /// When it began, by the clock of the API server.
     #[serde(skip)]
     pub time: String,
     /// The UID of its ConfigMap. Empty if it has not been read.
     #[serde(skip)]
     pub uid: String,
-    /// Its packed values. Empty for a folder of `cpgen render`.
+    /// Its packed values. Empty for a folder of `cpgen render`, and until spread values have been read.
     #[serde(skip)]
     pub values: String,
 }
@@ -81,7 +85,7 @@ impl Revision {
             "kind": "ConfigMap",
             "metadata": { "name": self.reference(platform).name, "labels": { LABEL: platform } },
             "data": { "format": FORMAT, "revision.json": json!(self).to_string() },
-            "binaryData": { "values": self.values },
+            "binaryData": { "values": if self.spread.is_some() { "" } else { &self.values } },
         })
     }
 

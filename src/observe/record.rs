@@ -1,6 +1,7 @@
 //! The names and plain fields of what `cpgen apply` keeps in a cluster: its record in a ConfigMap, and its lock in a Lease.
 
 use kube_verdict::pod::items;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::pod::seconds;
@@ -8,6 +9,14 @@ use crate::manifest::json::text;
 
 /// The label of the record and the Lease. With the platform's own label, they would count as objects that are no longer rendered.
 pub const LABEL: &str = "cpgen.dev/apply";
+
+/// Names values that are spread over ConfigMaps of their own.
+#[derive(Clone, PartialEq, Deserialize, Serialize)]
+pub struct Spread {
+    /// A checksum of the packed values.
+    pub id: String,
+    pub parts: u16,
+}
 
 /// Returns the name of both objects.
 pub fn name(platform: &str) -> String {

@@ -59,10 +59,10 @@ pub fn build<E: From<Findings>>(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<(Platform, Checked), E> {
-    build_planned(tree, None, load, templates, exceptions, findings)
+    build_planned(tree, None, load, templates, exceptions, findings).map(|(_, platform, checked)| (platform, checked))
 }
 
-/// Like [`build`], for a stage of a plan.
+/// Like [`build`], also for a stage of a plan. It returns the values with their files too.
 pub(crate) fn build_planned<E: From<Findings>>(
     tree: &Tree,
     planned: Option<Planned>,
@@ -70,19 +70,19 @@ pub(crate) fn build_planned<E: From<Findings>>(
     templates: &Templates,
     exceptions: &Exceptions,
     findings: &mut Findings,
-) -> Result<(Platform, Checked), E> {
+) -> Result<(Values, Platform, Checked), E> {
     let (mut typed, mut staged) = (Value::Null, StagedSettings::default());
     let load = |values: &mut Values, findings: &mut Findings| {
         (typed, staged) = (carried::typed(values), StagedSettings::of_values(values));
         load(values, findings)
     };
-    let platform = platform(tree, planned, load, exceptions, findings)?;
+    let (values, platform) = platform(tree, planned, load, exceptions, findings)?;
     let objects = objects(&platform, Some((tree, &typed, staged)), templates)?;
     let (checked, found, mistakes) = check_beside(objects, platform.kubernetes_minor, |all| kafka::mistakes(all, tree));
     findings.extend(found);
     let checked = checked.ok_or_else(|| take(findings))?;
     kafka::judge(mistakes, exceptions, findings)?;
-    Ok((platform, checked))
+    Ok((values, platform, checked))
 }
 
 /// The first part of [`build`]: reads and resolves the values.
@@ -92,7 +92,7 @@ pub(crate) fn platform<E: From<Findings>>(
     load: impl FnOnce(&mut Values, &mut Findings) -> Result<(), E>,
     exceptions: &Exceptions,
     findings: &mut Findings,
-) -> Result<Platform, E> {
+) -> Result<(Values, Platform), E> {
     let values = read::<Values>(tree, &FORMATS, findings);
     let mut values = values.filter(|_| !findings.has_errors()).ok_or_else(|| take(findings))?;
     load(&mut values, findings)?;
@@ -100,7 +100,7 @@ pub(crate) fn platform<E: From<Findings>>(
         return Err(take(findings).into());
     }
     let platform = resolve_planned(&values, tree, planned, |findings| kafka::accept(findings, exceptions), findings);
-    Ok(platform.ok_or_else(|| take(findings))?)
+    Ok((values, platform.ok_or_else(|| take(findings))?))
 }
 
 /// Returns the objects of a platform that Kubernetes would accept, without asking Kafka, and without the carried values.

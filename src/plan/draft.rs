@@ -1,6 +1,7 @@
 //! A plan while it is made: the values that it has reached, and the stages that lead there.
 
-use std::rc::Rc;
+use std::io::BufWriter;
+use std::sync::Arc;
 
 use indexmap::IndexMap;
 use kube_verdict::source::{Finding, Findings};
@@ -30,16 +31,23 @@ pub(super) enum Style {
 }
 
 /// Values with what they render.
-pub(super) struct State {
-    pub side: Side,
+pub(crate) struct State {
+    pub side: Arc<Side>,
     pub values: Values,
     pub platform: Platform,
     pub checked: Checked,
 }
 
+/// What a plan still needs of a [`State`] that it has passed.
+struct Passed {
+    side: Arc<Side>,
+    platform: String,
+    stage_jobs: Vec<String>,
+}
+
 struct Drafted {
     step: Step,
-    state: Rc<State>,
+    state: Passed,
     /// The manifests with the Job of the step.
     checked: Checked,
 }
@@ -48,9 +56,9 @@ pub(super) struct Draft<'a> {
     pub request: &'a Request<'a>,
     pub style: Style,
     /// The platform after the stages so far.
-    pub now: Rc<State>,
-    pub target: Rc<State>,
-    start: Rc<State>,
+    pub now: Arc<State>,
+    pub target: Arc<State>,
+    start: Arc<State>,
     /// The name and the page of the start's folder.
     start_step: Step,
     /// The objects of another program that the cluster has at the start.
@@ -61,16 +69,41 @@ pub(super) struct Draft<'a> {
 }
 
 impl State {
-    pub fn of(side: Side, planned: Planned, request: &Request, findings: &mut Findings) -> Result<State, Findings> {
-        let mut read = None;
+    pub(super) fn of(
+        side: Side,
+        planned: Planned,
+        request: &Request,
+        findings: &mut Findings,
+    ) -> Result<State, Findings> {
+        State::of_shared(Arc::new(side), planned, request, findings)
+    }
+
+    fn of_shared(
+        side: Arc<Side>,
+        planned: Planned,
+        request: &Request,
+        findings: &mut Findings,
+    ) -> Result<State, Findings> {
         let load = |values: &mut Values, _: &mut Findings| {
-            values.load_files(|path, _| Ok::<_, Findings>(side.files.get(&file_key(path)).cloned()))?;
-            read = Some(values.clone());
-            Ok::<_, Findings>(())
+            values.load_files(|path, _| Ok::<_, Findings>(side.files.get(&file_key(path)).cloned()))
         };
-        let (platform, checked) =
+        let (values, platform, checked) =
             build_planned(&side.tree, Some(planned), load, request.templates, request.exceptions, findings)?;
-        Ok(State { side, values: read.unwrap_or_default(), platform, checked })
+        Ok(State { side, values, platform, checked })
+    }
+
+    /// Renders values without the Job of a plan, and drops their warnings.
+    pub fn plain(side: Side, request: &Request) -> Result<Arc<State>, Findings> {
+        State::of(side, PLAIN, request, &mut Findings::default()).map(Arc::new)
+    }
+
+    pub fn objects(&self) -> &[Object] {
+        self.checked.objects()
+    }
+
+    fn passed(&self) -> Passed {
+        let stage_jobs = self.stage_jobs().into_iter().map(str::to_owned).collect();
+        Passed { side: self.side.clone(), platform: self.platform.name.clone(), stage_jobs }
     }
 
     /// Returns the version of a component with this setting of its own.
@@ -106,11 +139,14 @@ pub(super) const PLAIN: Planned = Planned { stage: "", task: None };
 impl<'a> Draft<'a> {
     pub fn new(old: &Side, new: &Side, request: &'a Request<'a>, style: Style) -> Result<Draft<'a>, Findings> {
         let mut warnings = Findings::default();
-        let target = Rc::new(State::of(new.clone(), PLAIN, request, &mut warnings)?);
-        let start = Rc::new(State::of(old.clone(), PLAIN, request, &mut Findings::default())?);
+        let target = Arc::new(State::of(new.clone(), PLAIN, request, &mut warnings)?);
+        Ok(Draft { warnings, ..Draft::between(State::plain(old.clone(), request)?, target, request, style) })
+    }
+
+    pub fn between(start: Arc<State>, target: Arc<State>, request: &'a Request<'a>, style: Style) -> Draft<'a> {
         let start_step = Step::new("current", "", "The platform before the first stage. It is here for rollbacks.");
-        let (now, foreign, stages) = (start.clone(), Vec::new(), Vec::new());
-        Ok(Draft { request, style, now, target, start, start_step, foreign, stages, pins: Pins::default(), warnings })
+        let (now, (foreign, stages, pins, warnings)) = (start.clone(), Default::default());
+        Draft { request, style, now, target, start, start_step, foreign, stages, pins, warnings }
     }
 
     /// Lets the plan begin in a cluster that has only `foreign` objects. `step` names and describes the empty folder of the start.
@@ -118,13 +154,13 @@ impl<'a> Draft<'a> {
         (self.foreign, self.start_step) = (foreign, step);
         let State { side, values, platform, checked } = &*self.start;
         let (side, values, platform) = (side.clone(), values.clone(), platform.clone());
-        self.start = Rc::new(State { side, values, platform, checked: checked.clone().only(|_| false) });
+        self.start = Arc::new(State { side, values, platform, checked: checked.clone().only(|_| false) });
         self.now = self.start.clone();
     }
 
     /// Returns the values so far and those at the end, and a copy of the first to edit.
-    pub fn sides(&self) -> (Rc<State>, Rc<State>, Side) {
-        (self.now.clone(), self.target.clone(), self.now.side.clone())
+    pub fn sides(&self) -> (Arc<State>, Arc<State>, Side) {
+        (self.now.clone(), self.target.clone(), Side::clone(&self.now.side))
     }
 
     pub fn start(&self) -> &State {
@@ -147,9 +183,9 @@ impl<'a> Draft<'a> {
         })
     }
 
-    fn render(&mut self, step: &Step, side: Side, task: Option<&Task>) -> Result<State, Findings> {
+    fn render(&mut self, step: &Step, side: Arc<Side>, task: Option<&Task>) -> Result<State, Findings> {
         let mut findings = Findings::default();
-        let state = State::of(side, Planned { stage: step.name, task }, self.request, &mut findings);
+        let state = State::of_shared(side, Planned { stage: step.name, task }, self.request, &mut findings);
         if self.style == Style::Released {
             // The pages say when to remove a section that a later stage no longer uses.
             self.warnings.extend(findings.into_iter().filter(|found| found.rule != "unused-section"));
@@ -171,7 +207,13 @@ impl<'a> Draft<'a> {
         self.pins.apply(&mut side);
         // An acceptance is spent once the platform carries it, and a plan can be made anew from any of its stages.
         side.take(&[accept::SECTION], &self.start.side);
-        let state = Rc::new(self.render(&step, side, None)?);
+        // Most changes have one stage, with the new values.
+        let is_target =
+            Arc::ptr_eq(&side.files, &self.target.side.files) && side.tree.is_same_as(&self.target.side.tree);
+        let state = match is_target && self.style == Style::Change {
+            true => self.target.clone(),
+            false => Arc::new(self.render(&step, Arc::new(side), None)?),
+        };
         let before = std::mem::replace(&mut self.now, state.clone());
         if self.style == Style::Change && step.task.is_none() {
             if !step.is_kept && is_same_platform(state.checked.objects(), before.checked.objects()) {
@@ -181,17 +223,18 @@ impl<'a> Draft<'a> {
             let has_brokers = state.values.kafka.enabled && operations::runs_on(state.kafka_version());
             step.task = (state.nodes() != before.nodes() && has_brokers && !has_own_job).then_some(Task::Health);
         }
+        drop(before);
         let checked = match &step.task {
             Some(task) => self.render(&step, state.side.clone(), Some(task))?.checked,
             None => state.checked.clone(),
         };
-        self.stages.push(Drafted { step, state, checked });
+        self.stages.push(Drafted { step, state: state.passed(), checked });
         Ok(())
     }
 
     /// Lets the last stage be the target, without a Job of the plan.
     fn end_at_target(&mut self) {
-        let (state, checked) = (self.target.clone(), self.target.checked.clone());
+        let (state, checked) = (self.target.passed(), self.target.checked.clone());
         let has_arrived = is_same_platform(self.now.checked.objects(), checked.objects());
         match self.stages.last_mut() {
             Some(last) if has_arrived && matches!(last.step.task, None | Some(Task::Health)) => {
@@ -225,7 +268,7 @@ impl<'a> Draft<'a> {
         let names: Vec<(&str, String)> =
             (1..).zip(&drafted).map(|(number, one)| (one.step.name, self.folder_name(number, &one.step))).collect();
         let mut stages: Vec<Stage> = Vec::new();
-        let mut before = (start.clone(), self.start.clone());
+        let mut before = (start.clone(), self.start.passed());
         for (Drafted { step, state, checked }, (_, name)) in drafted.into_iter().zip(&names) {
             let Step { title, about, then, task, rechecks, handles, needs_of_clients, back, .. } = step;
             let Step { actions, restarts, risks, .. } = step;
@@ -244,7 +287,7 @@ impl<'a> Draft<'a> {
             edge.risks.extend(risks);
             edge.risks.extend(needs_of_clients.map(|sentence| Risk {
                 rule: "client-login".to_owned(),
-                object: format!("platform/{}", state.platform.name),
+                object: format!("platform/{}", state.platform),
                 sentence,
                 handled: false,
             }));
@@ -252,12 +295,14 @@ impl<'a> Draft<'a> {
                 edge.actions.splice(
                     ..0,
                     actions::run_jobs(&before.0, folders[&before.0].checked.objects(), |job| {
-                        !before.1.stage_jobs().contains(&job.name())
+                        !before.1.stage_jobs.iter().any(|own| own == job.name())
                     }),
                 );
             }
             let rollback = self.rollback(back, &mut folders, (&before.0, name), &names)?;
-            let values = edit::overlay(&before.1.side.tree.to_json(), &state.side.tree.to_json()).unwrap_or_default();
+            let (old, new) = (&before.1.side.tree, &state.side.tree);
+            let values =
+                edit::overlay(&old.without_same(new).to_json(), &new.without_same(old).to_json()).unwrap_or_default();
             let moves_data = task.as_ref().is_some_and(Task::moves_data);
             stages.push(Stage {
                 title: title.to_owned(),
@@ -270,7 +315,7 @@ impl<'a> Draft<'a> {
             });
             before = (name.clone(), state);
         }
-        let Platform { name: platform, namespace, .. } = self.target.platform.clone();
+        let (platform, namespace) = (self.target.platform.name.clone(), self.target.platform.namespace.clone());
         let id = checksum(&folders);
         let plan = Plan { format: FORMAT, id, title: title.to_owned(), platform, namespace, start, stages };
         Ok(Written {
@@ -333,7 +378,7 @@ impl<'a> Draft<'a> {
                 (Style::Released, Some(name)) => name.to_owned(),
                 _ => format!("rollback-{own}"),
             };
-            let State { side, checked, .. } = self.render(&step, side, step.task.as_ref())?;
+            let State { side, checked, .. } = self.render(&step, Arc::new(side), step.task.as_ref())?;
             folders.insert(name.clone(), Folder { side, checked, about: step.about, then: step.then });
             path.push(name);
         }
@@ -356,9 +401,11 @@ impl<'a> Draft<'a> {
 
 /// Returns the id of a plan with these folders.
 fn checksum(folders: &IndexMap<String, Folder>) -> String {
-    let mut sum = Sha256::new();
+    let mut sum = BufWriter::new(Sha256::new());
     let objects = folders.values().flat_map(|folder| folder.checked.objects());
     // Stored values render the same platform, but may list their keys in another order.
-    objects.filter(|object| !is_carried_values(&object.value)).for_each(|one| sum.update(one.value.to_string()));
-    format!("{:.16x}", sum.finalize())
+    objects
+        .filter(|object| !is_carried_values(&object.value))
+        .for_each(|one| _ = serde_json::to_writer(&mut sum, &one.value));
+    format!("{:.16x}", sum.into_inner().unwrap_or_default().finalize())
 }

@@ -27,16 +27,18 @@ pub(crate) struct Transition<'a> {
 
 impl<'a> Transition<'a> {
     pub fn new(old: impl Iterator<Item = Value>, new: &'a [Object], namespace: &str, minor: Minor) -> Transition<'a> {
-        Transition::beside(old, new, Vec::new(), namespace, minor)
+        Transition::of_objects(old, new, Vec::new(), namespace, minor, true)
     }
 
     /// Like [`Transition::new`], if some of the old objects stay as they are. They count for the risks, and have no outcome.
-    pub fn beside(
+    /// Without `has_risks` it only compares, which takes half the time.
+    pub fn of_objects(
         old: impl Iterator<Item = Value>,
         new: &'a [Object],
         staying: Vec<Value>,
         namespace: &str,
         minor: Minor,
+        has_risks: bool,
     ) -> Transition<'a> {
         let mut transition = Transition { diff: Diff::default(), objects: new, namespace: namespace.to_owned(), minor };
         let mut old: Vec<_> = old
@@ -49,7 +51,7 @@ impl<'a> Transition<'a> {
         let staying = staying.into_iter().filter(|value| !is_carried_values(value));
         new.extend(staying.map(|value| transition.object(value, "the cluster")));
         diff::complete_namespaces(&mut old, &mut new, namespace);
-        transition.diff = assess(old, new, minor).0;
+        transition.diff = if has_risks { assess(old, new, minor).0 } else { diff::diff(old, new, minor) };
         transition.diff.outcomes.retain(|outcome| !stays.contains(&of_id(&outcome.id)));
         transition.diff.restarts.retain(|restart| !stays.contains(&of_id(&restart.workload)));
         let lost = transition.diff.claims.iter().filter(|claims| claims.fate == Fate::Lost).map(|claims| diff::Risk {

@@ -78,7 +78,7 @@ fn over(mut draft: Draft, name: &str, is_source_lost: bool, afterwards: &str) ->
         draft.push(Step { task: job(MirrorStep::CatchUp), ..step }, same)?;
     }
 
-    let mut stopped = target.side.clone();
+    let mut stopped = (*target.side).clone();
     if now.values.mirrors[name].owns_registry(&now.values) {
         // No schema may get an id before the last one has arrived.
         stopped.set(&["schemaRegistry", "config", ELIGIBLE], "false");
@@ -102,7 +102,7 @@ fn over(mut draft: Draft, name: &str, is_source_lost: bool, afterwards: &str) ->
     );
     let step =
         Step { task: job(MirrorStep::Promote { is_source_lost }), back, ..Step::new("promote", "Take over", about) };
-    draft.push(step, target.side.clone())?;
+    draft.push(step, (*target.side).clone())?;
     draft.finish("Fail over to this platform", afterwards)
 }
 
@@ -128,6 +128,6 @@ fn back(mut draft: Draft, name: &str, waiver: Waiver, afterwards: &str) -> Resul
         back: Back::IfSafe,
         ..Step::new("mirror", "Start the mirror", about)
     };
-    draft.push(step, target.side.clone())?;
+    draft.push(step, (*target.side).clone())?;
     draft.finish("Make this platform the copy", afterwards)
 }

@@ -20,6 +20,8 @@ mod sync;
 mod takeover;
 mod unused;
 
+use std::sync::Arc;
+
 use indexmap::IndexMap;
 use kube_verdict::schema::Minor;
 use kube_verdict::source::{Finding, Findings};
@@ -29,7 +31,8 @@ use crate::check::Checked;
 use crate::render::Templates;
 pub(crate) use actions::{is_prunable, stage_of};
 pub(crate) use backup::backup;
-use draft::{Draft, PLAIN, State, Style};
+pub(crate) use draft::State;
+use draft::{Draft, Style};
 pub(crate) use edge::{Transition, of_id};
 pub(crate) use failover::{Failover, failover};
 pub(crate) use kind::released::{controllers, kraft};
@@ -68,7 +71,7 @@ pub(crate) struct Written {
 
 /// The whole platform at one point of a plan.
 pub(crate) struct Folder {
-    pub side: Side,
+    pub side: Arc<Side>,
     pub checked: Checked,
     /// The text of its page above the commands.
     about: String,
@@ -109,7 +112,15 @@ const ABOUT: &str =
 
 /// Returns the stages from `old` to `new`.
 pub(crate) fn change(old: &Side, new: &Side, request: &Request) -> Result<Written, Findings> {
-    let mut draft = Draft::new(old, new, request, Style::Change)?;
+    stages(Draft::new(old, new, request, Style::Change)?)
+}
+
+/// Like [`change`], for values that have been rendered. The plan lacks their warnings.
+pub(crate) fn change_between(old: &Arc<State>, new: &Arc<State>, request: &Request) -> Result<Written, Findings> {
+    stages(Draft::between(old.clone(), new.clone(), request, Style::Change))
+}
+
+fn stages(mut draft: Draft) -> Result<Written, Findings> {
     check_identity(&draft)?;
     KINDS.iter().try_for_each(|kind| kind(&mut draft))?;
     draft.finish("Change the platform", ABOUT)
@@ -117,7 +128,7 @@ pub(crate) fn change(old: &Side, new: &Side, request: &Request) -> Result<Writte
 
 /// Returns the objects of one side.
 pub(crate) fn render(side: &Side, request: &Request) -> Result<Checked, Findings> {
-    Ok(State::of(side.clone(), PLAIN, request, &mut Findings::default())?.checked)
+    Ok(State::plain(side.clone(), request)?.checked.clone())
 }
 
 fn check_identity(draft: &Draft) -> Result<(), Findings> {

@@ -1,6 +1,8 @@
 //! Keeps replication factors and values of `min.insync.replicas` in the files of all stages, until `kind::replication` lets each
 //! change. Otherwise they would follow the number of brokers at once, or any stage that takes a `config` from the new values.
 
+use std::sync::Arc;
+
 use kafka_verdict::change::Setting;
 use kube_verdict::diff::Risk;
 
@@ -16,18 +18,18 @@ pub(super) struct Pins {
     /// The settings that are pinned, each with true if it has its new value already.
     pinned: Vec<(Shift, bool)>,
     /// The old and the new values.
-    sides: Vec<Side>,
+    sides: Vec<Arc<Side>>,
     /// True if the number of brokers changes on the way.
     follows_brokers: bool,
 }
 
 impl Pins {
     /// Pins what changes to its old value. With `follows_brokers`, it pins all that the files have.
-    pub fn new(shifts: Vec<Shift>, sides: [&Side; 2], follows_brokers: bool) -> Pins {
+    pub fn new(shifts: Vec<Shift>, sides: [&Arc<Side>; 2], follows_brokers: bool) -> Pins {
         let is_pinned =
             |shift: &&Shift| shift.old.is_some() && (shift.has_changed() || follows_brokers && shift.new.is_written);
         let pinned = shifts.iter().filter(is_pinned).map(|shift| (shift.clone(), false)).collect();
-        Pins { shifts, pinned, sides: sides.map(Side::clone).into(), follows_brokers }
+        Pins { shifts, pinned, sides: sides.map(Arc::clone).into(), follows_brokers }
     }
 
     pub fn is_empty(&self) -> bool {

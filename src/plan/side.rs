@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kube_verdict::source::{Findings, Source};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 
 use crate::model::defaults;
@@ -23,9 +23,30 @@ pub(crate) fn file_key(path: &[&str]) -> String {
     Value::from(path).to_string()
 }
 
-/// A [`Side`] as JSON.
-#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
-pub(crate) struct Saved {
+/// A [`Side`] as JSON. Its copies share the text.
+#[derive(Clone, Debug)]
+pub(crate) struct Saved(Arc<Content>);
+
+impl PartialEq for Saved {
+    fn eq(&self, other: &Saved) -> bool {
+        Arc::ptr_eq(&self.0, &other.0) || self.0 == other.0
+    }
+}
+
+impl Serialize for Saved {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        Content::serialize(&self.0, serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Saved {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Saved, D::Error> {
+        Content::deserialize(deserializer).map(|content| Saved(Arc::new(content)))
+    }
+}
+
+#[derive(Debug, PartialEq, Deserialize, Serialize)]
+struct Content {
     format: u32,
     /// What the user has set, as YAML.
     values: String,
@@ -47,25 +68,31 @@ impl Default for Side {
 impl Side {
     pub fn save(&self) -> Saved {
         let file = |(key, source): (&String, &Arc<Source>)| (key.clone(), (source.name.clone(), source.text.clone()));
-        Saved {
+        Saved(Arc::new(Content {
             format: FORMAT,
             values: part(&self.tree, false).map_or_else(|| "{}".to_owned(), |set| write(&set, false)),
             defaults: part(&self.tree, true).map_or(Value::Null, |defaults| defaults.to_json()),
             files: self.files.iter().map(file).collect(),
-        }
+        }))
     }
 }
 
 impl Saved {
+    /// Returns the size of the user's values and files.
+    pub fn bytes(&self) -> usize {
+        self.0.values.len() + self.0.files.values().map(|(_, text)| text.len()).sum::<usize>()
+    }
+
     /// `None` if this version of cpgen cannot read it.
     pub fn open(&self) -> Option<Side> {
         let mut findings = Findings::default();
-        let set = parse(&Source::new("the applied values", &*self.values)).ok().filter(|_| self.format == FORMAT)?;
-        let below = layer(defaults().clone(), from_value(self.defaults.clone()), &mut findings);
+        let set =
+            parse(&Source::new("the applied values", &*self.0.values)).ok().filter(|_| self.0.format == FORMAT)?;
+        let below = layer(defaults().clone(), from_value(self.0.defaults.clone()), &mut findings);
         let mut tree = layer(below, set, &mut findings);
         crate::renamed::update_keys(&mut tree, &mut findings);
         let file = |(key, (name, text)): (&String, &(String, String))| (key.clone(), Source::new(name, text));
-        (!findings.has_errors()).then(|| Side { tree, files: Arc::new(self.files.iter().map(file).collect()) })
+        (!findings.has_errors()).then(|| Side { tree, files: Arc::new(self.0.files.iter().map(file).collect()) })
     }
 }
 

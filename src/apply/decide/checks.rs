@@ -4,7 +4,7 @@
 //! A call that fails has not passed. A check that the user's Role forbids is a risk if it has always been one, and else it is
 //! shown as not checked.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use kube_verdict::diff::{Diff, Id};
 use kube_verdict::source::counted;
@@ -200,11 +200,18 @@ impl Checks {
     }
 
     fn judge_requirements(&self, facts: &Facts, findings: &mut Findings) -> Result<()> {
+        let all = facts.outlines.iter().flat_map(|(kind, found)| found.iter().map(move |outline| (*kind, outline)));
+        let mut named: HashMap<(&str, &str), &Outline> = HashMap::new();
+        for (kind, outline) in all {
+            for name in outline.is_default.then_some(DEFAULT).into_iter().chain([outline.name.as_str()]) {
+                named.entry((kind, name)).or_insert(outline);
+            }
+        }
         for (number, wanted) in self.requirements().enumerate() {
             let kind = wanted.kind;
             match facts.outlines.get(kind) {
                 Some(found) if kind == "Namespace" && found.is_empty() => return Err(no_namespace(&facts.namespace)),
-                Some(found) => findings.objections.extend(missing(wanted, found)),
+                Some(_) => findings.objections.extend(missing(wanted, named.get(&(kind, &wanted.name)).copied())),
                 // cpgen needs no cluster-wide right.
                 None if kind == "Namespace" => {}
                 None if kind.ends_with("Class") => {
@@ -278,11 +285,9 @@ pub fn terminating(claim: &Value) -> Option<Objection> {
     })
 }
 
-fn missing(wanted: &Requirement, found: &[Outline]) -> Vec<Objection> {
+fn missing(wanted: &Requirement, found: Option<&Outline>) -> Vec<Objection> {
     let Requirement { kind, name, keys, used_by } = wanted;
-    let Some(outline) =
-        found.iter().find(|outline| if name == DEFAULT { outline.is_default } else { outline.name == *name })
-    else {
+    let Some(outline) = found else {
         let text = format!("there is no {kind} {name}, which is needed by {used_by}; see `cpgen show requirements`");
         return vec![Objection::new(RiskName::MISSING_REQUIREMENT, text)];
     };

@@ -18,10 +18,10 @@ use crate::apply::store::record::{Progress, Record};
 use crate::apply::store::running::{Running, Source};
 use crate::apply::{Error, LoadedPlan, Result};
 use crate::change::accept::{Acceptances, Objection};
-use crate::change::needs_stages;
 use crate::change::risks::RiskName;
+use crate::change::{needs_stages, summary};
 use crate::cluster::{ApplyMode, ObjectRef};
-use crate::manifest::{Object, is_same_platform};
+use crate::manifest::{Manifests, Object, is_same_platform};
 use crate::observe::owner::Tool;
 use crate::plan::Side;
 
@@ -30,7 +30,9 @@ pub const IN_STAGES: &str =
 
 pub struct Course {
     pub way: Way,
-    /// True if the user first sees what `cpgen status` would find.
+    /// What the author has changed.
+    pub summary: Vec<String>,
+    /// True if the user then sees what `cpgen status` would find.
     pub shows_health: bool,
     pub notes: Vec<String>,
     /// The objections to the whole run. Each task has its own too.
@@ -78,10 +80,19 @@ pub fn choose(goal: &Goal, stored: &Stored, inputs: Inputs) -> Course {
         trusts_labels: stored.record.is_none(),
         prunes: !matches!(goal, Goal::Manifests { is_whole: false, .. }),
     };
-    let (notes, objections, checks, acceptances) = Default::default();
+    let (summary, notes, objections, checks, acceptances) = Default::default();
     let (standing, way) = (Standing { record, ownership }, Way::LeftToTool);
-    let course =
-        Course { way, shows_health: false, notes, objections, checks, acceptances, standing, rollback_to: None };
+    let course = Course {
+        way,
+        summary,
+        shows_health: false,
+        notes,
+        objections,
+        checks,
+        acceptances,
+        standing,
+        rollback_to: None,
+    };
     let tool = if let Goal::Commit(.., tool) = goal { Some(*tool) } else { None };
     let mut chooser = Chooser { inputs, tool, course };
     let way = match goal {
@@ -129,10 +140,16 @@ impl<'c> Chooser<'c> {
             record.abandon();
             (record.values, ownership.trusts_labels) = (None, true);
         }
+        if self.record().has_lost_values && !is_overtaken {
+            self.note(format!(
+                "warning: a ConfigMap {}-stored-* is missing or broken, so the record lacks values",
+                snapshot.platform
+            ));
+        }
         let way = match goal {
-            Goal::Values(new, objects) | Goal::Commit(new, objects, _) => {
-                self.read_acceptances(new);
-                self.for_values(new, objects)?
+            Goal::Values(new) | Goal::Commit(new, _) => {
+                self.read_acceptances(&new.side);
+                self.for_values(new)?
             }
             Goal::Revision { number, has_files } => {
                 self.for_revision(&stored.revisions, *number, *has_files, is_overtaken)?
@@ -196,7 +213,9 @@ impl<'c> Chooser<'c> {
         let mut start = values_of(plan.start()).map(ObjectRef::of);
         // Another program has applied more than the record knows.
         ownership.trusts_labels |= record.unfinished().is_none() && start.any(|name| !record.objects.contains(&name));
-        ownership.rendered.extend(plan.folders.values().flat_map(|objects| values_of(objects)).map(ObjectRef::of));
+        ownership
+            .rendered
+            .extend(plan.folders.values().flat_map(|folder| values_of(folder.objects())).map(ObjectRef::of));
     }
 
     fn for_folder(&mut self, plan: &LoadedPlan, only: Option<usize>) -> Result<Route> {
@@ -217,7 +236,8 @@ impl<'c> Chooser<'c> {
             true => route::back(plan, &progress, position, only)?,
             false => route::forward(plan, &progress, position, only, true)?,
         };
-        let target = plan.plan.stages.last().and_then(|stage| plan.values.get(&stage.edge.folder)?.open());
+        let target =
+            plan.plan.stages.last().and_then(|stage| plan.values.get(&stage.edge.folder)?.open()).map(Arc::new);
         Ok(Route { target, ..route })
     }
 
@@ -225,11 +245,14 @@ impl<'c> Chooser<'c> {
     pub fn at_once(&mut self, objects: &[Object], new: Option<&Side>, running: Option<&Running>) -> Result<Route> {
         const FROM: &str = "the cluster";
         const TO: &str = "apply";
-        let previous = running.map(|running| running.objects.clone()).unwrap_or_default();
+        let before = running.map(|running| running.state.checked.shared()).unwrap_or_default();
+        let previous = before.objects();
         let is_recorded = running.is_some_and(|running| running.source == Source::Record);
         self.course.standing.ownership.trusts_labels |= !is_recorded;
-        let transition = self.inventory(objects).compare(&previous, objects);
-        let is_start = self.record().unfinished().is_none() && is_same_platform(&previous, objects);
+        let transition = self.inventory(objects).compare(previous, objects);
+        let values = running.zip(new).map(|(running, new)| [&running.state.side.tree, &new.tree]);
+        self.course.summary = summary(&transition.diff, values);
+        let is_start = self.record().unfinished().is_none() && is_same_platform(previous, objects);
         // After a run that changes nothing, `--rollback` still undoes the last plan.
         let is_unchanged = is_recorded && is_start;
         if !is_unchanged {
@@ -243,7 +266,10 @@ impl<'c> Chooser<'c> {
         let (values, progress) = (new.map(Side::save), self.record().progress.clone());
         let stage = StageRun {
             edge: transition.unjudged(TO, true)?,
-            folders: Arc::new(BTreeMap::from([(FROM.to_owned(), previous), (TO.to_owned(), objects.to_vec())])),
+            folders: Arc::new(BTreeMap::from([
+                (FROM.to_owned(), before),
+                (TO.to_owned(), Arc::new(Manifests::of(objects.to_vec()))),
+            ])),
             from: FROM.to_owned(),
             values: [values.clone().filter(|_| is_unchanged), values],
             progress: [progress.clone(), progress],

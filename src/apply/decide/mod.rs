@@ -26,6 +26,8 @@ mod sync;
 mod uninstall;
 mod values;
 
+use std::sync::Arc;
+
 use super::look::inventory::{Ownership, label, values_of};
 use super::look::{Needs, Snapshot};
 use super::store::record::Record;
@@ -35,21 +37,21 @@ use crate::cluster::ApplyMode;
 use crate::manifest::Object;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::owner::Tool;
-use crate::plan::{Request, Side};
+use crate::plan::{Request, State};
 pub(super) use checks::{Checks, no_namespace};
 pub(super) use course::{Course, Way, choose};
 pub(super) use interference::interference;
 pub(crate) use review::{Change, review};
 pub(super) use route::{Ending, Route, Task};
-pub(crate) use staging::Stages;
+pub(crate) use staging::{Sides, Stages};
 pub(super) use steps::{Step, has_ended, lacks_claim};
 
 /// What the user asks for.
 pub(crate) enum Goal {
-    /// These values, which render these objects, in stages where needed.
-    Values(Side, Vec<Object>),
+    /// These values, in stages where needed.
+    Values(Arc<State>),
     /// Like `Values`, for the GitOps runner. What needs no stages is left to the tool.
-    Commit(Side, Vec<Object>, Tool),
+    Commit(Arc<State>, Tool),
     /// The stages of a plan that remain, or the one at this position.
     Plan(LoadedPlan, Option<usize>),
     /// Rendered objects, at once. Only a whole platform prunes.
@@ -73,7 +75,8 @@ impl Goal {
     /// Returns the manifests that it leads to, as far as the command line has them.
     pub(super) fn objects(&self) -> &[Object] {
         match self {
-            Goal::Values(_, objects) | Goal::Commit(_, objects, _) | Goal::Manifests { objects, .. } => objects,
+            Goal::Values(new) | Goal::Commit(new, _) => new.objects(),
+            Goal::Manifests { objects, .. } => objects,
             Goal::Plan(plan, Some(only)) => plan.objects(&plan.plan.stages[*only].edge.folder),
             Goal::Plan(plan, None) => plan.end(),
             Goal::Revision { .. } | Goal::Restart(_) | Goal::Uninstall { .. } => &[],
@@ -151,7 +154,7 @@ pub(super) fn task(route: &Route, number: usize, standing: &Standing, inputs: In
         Task::Drill(objects) => Decision { steps: vec![steps::aside(objects, "drill")?], ..Decision::empty(standing) },
         Task::CancelMoves => {
             let mut decision = Decision::empty(standing);
-            decision.steps = cancel::steps(&mut decision.standing.record, route.target.as_ref(), inputs)?;
+            decision.steps = cancel::steps(&mut decision.standing.record, route.target.as_deref(), inputs)?;
             decision
         }
         Task::Restart(word) => restart::decide(word.as_deref(), standing, inputs)?,

@@ -5,16 +5,16 @@
 
 use kube_verdict::diff::{Diff, Fate, Id, Status};
 
-use super::staging::{self, Stages};
+use super::staging::{self, Sides, Stages};
 use crate::change::accept::{Acceptances, Objection};
 use crate::change::risks::RiskName;
 use crate::plan::format::Plan;
-use crate::plan::{Request, Side, Written, of_id};
+use crate::plan::{Request, Written, of_id};
 
 /// What is known about a change beside its diff.
 pub(crate) struct Change<'c> {
     /// The old and the new values.
-    pub sides: Option<[&'c Side; 2]>,
+    pub sides: Option<Sides<'c>>,
     pub acceptances: &'c Acceptances,
     /// True if cpgen carries out the stages, in the runner or in `cpgen apply`.
     pub is_staged: bool,

@@ -41,14 +41,14 @@ impl Chooser<'_> {
         }
         self.check_points_of_no_return(revisions, target, &side, is_overtaken)?;
         self.note(format!("rolling back to revision {}", target.number));
-        let checked = plan::render(&side, self.inputs.rendering)?;
-        let objects = checked.objects();
+        let state = plan::State::plain(side, self.inputs.rendering)?;
+        let objects = state.objects();
         (self.course.rollback_to, self.course.checks) = (Some(target.number), Checks::of_cluster(objects));
         self.course.checks.require(objects);
         let running = Provisioned::of(&self.inputs.snapshot.objects);
         self.course.objections.extend(revived_users(&running, &Provisioned::of(values_of(objects))));
         // What the revision accepts was reviewed for another change, so it does not count.
-        self.for_values(&side, objects)
+        self.for_values(&state)
     }
 
     fn check_points_of_no_return(

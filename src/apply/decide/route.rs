@@ -39,7 +39,7 @@ pub struct Route {
     pub tasks: Vec<Task>,
     pub ending: Ending,
     /// The values that the user wants, if they are known.
-    pub target: Option<Side>,
+    pub target: Option<Arc<Side>>,
     /// How the user keeps the newer version, if Kafka allows no way back. Empty if no command does that.
     pub way_forward: String,
 }
@@ -99,7 +99,7 @@ pub struct StageRun {
 
 impl StageRun {
     pub fn folder(&self, name: &str) -> &[Object] {
-        self.folders.get(name).map_or(&[], Vec::as_slice)
+        self.folders.get(name).map_or(&[], |folder| folder.objects())
     }
 
     /// Returns the objects that it leads to.

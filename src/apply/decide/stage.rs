@@ -103,13 +103,14 @@ fn steps_of(
 
     // A repair comes first: the Job needs Kafka.
     if inventory.own().filter(|object| is_node_set(object)).all(is_up) {
-        all.extend(cancel::steps(record, route.target.as_ref(), inputs)?);
+        all.extend(cancel::steps(record, route.target.as_deref(), inputs)?);
     }
     all.extend(steps::earlier_rollouts(situation));
+    let settled = steps::settled(situation);
     // A PVC that cannot grow must not leave another StatefulSet deleted.
     let is_patch = |action: &&Action| matches!(action, Action::PatchPvcs { .. });
     for action in changes.iter().filter(is_patch).chain(changes.iter().filter(|action| !is_patch(action))) {
-        all.extend(steps::of_action(action, situation, &known)?);
+        all.extend(steps::of_action(action, situation, &known, &settled)?);
         if let Action::Wait { .. } = action {
             (record.values, record.carried) = (stage.values[1].clone(), [after.clone()].into());
             all.push(save(record));

@@ -4,15 +4,16 @@
 //! are those of the plan. A point of no return is a risk either way.
 
 use std::collections::HashSet;
+use std::sync::Arc;
 
 use kube_verdict::diff::{Diff, Id, Object, Outcome, Refusal, Risk, Stake, Status};
 use kube_verdict::source::{Findings, Severity};
 
-use crate::change::is_plannable;
 use crate::change::risks::{RiskName, is_avoidable, registered};
+use crate::change::{is_plannable, is_watcher};
 use crate::model::resolved::STAGE_LABEL;
 use crate::plan::format::{self, Action, Plan, Rollback};
-use crate::plan::{self, Request, Side, Written, of_id};
+use crate::plan::{self, Request, Side, State, Written, of_id};
 
 /// The Jobs that values render and that cannot be undone: their label `cpgen.dev/stage`, the name that accepts them, and what
 /// they do. The name is that of the stage which runs the Job in a plan.
@@ -25,6 +26,13 @@ pub const JOBS_WITHOUT_RETURN: [(&str, &str, &str); 2] = [
 const IN_STAGES: &str =
     "run `cpgen apply -f NEW`, or set `gitops.runner`: both carry out the stages that make this safe";
 
+/// The old and the new values.
+#[derive(Clone, Copy)]
+pub enum Sides<'s> {
+    Values([&'s Side; 2]),
+    Rendered([&'s Arc<State>; 2]),
+}
+
 /// The stages of a change that needs some.
 pub enum Stages {
     Planned(Plan),
@@ -35,24 +43,30 @@ pub enum Stages {
 }
 
 /// Returns `None` if the change of one platform can be applied at once, and the plan if it had to make one.
-pub fn needed(diff: &Diff, sides: Option<[&Side; 2]>, request: &Request) -> (Option<Stages>, Option<Written>) {
+pub fn needed(diff: &Diff, sides: Option<Sides>, request: &Request) -> (Option<Stages>, Option<Written>) {
     let is_needed = is_plannable(diff);
     let changes_pods = |outcome: &Outcome| {
-        outcome.status == Status::Changed && ["StatefulSet", "Deployment"].contains(&outcome.id.kind.as_str())
+        let is_workload = ["StatefulSet", "Deployment"].contains(&outcome.id.kind.as_str());
+        outcome.status == Status::Changed && is_workload && !outcome.new.as_ref().is_some_and(is_watcher)
     };
     // Planning renders the platform many times, and most changes are only of topics.
     if !is_needed && !diff.outcomes.iter().any(changes_pods) && jobs_without_return(diff).next().is_none() {
         return (None, None);
     }
-    let Some([old, new]) = sides else { return (is_needed.then_some(Stages::Unknown), None) };
-    let planned = plan::change(old, new, request);
+    let Some(sides) = sides else { return (is_needed.then_some(Stages::Unknown), None) };
+    let planned = match sides {
+        Sides::Values([old, new]) => plan::change(old, new, request),
+        Sides::Rendered([old, new]) => plan::change_between(old, new, request),
+    };
+    let is_unrenderable =
+        || matches!(sides, Sides::Values(both) if both.iter().any(|side| plan::render(side, request).is_err()));
     let stages = match &planned {
         Ok(written) if written.plan.has_stages() => Some(Stages::Planned(written.plan.clone())),
         // The carried values lack the topics, whose replicas may need a stage.
         Ok(_) => is_needed.then_some(Stages::Unknown),
         Err(_) if !is_needed => None,
         // They also lack what may be secret, and the exceptions.
-        Err(_) if [old, new].iter().any(|side| plan::render(side, request).is_err()) => Some(Stages::Unknown),
+        Err(_) if is_unrenderable() => Some(Stages::Unknown),
         Err(findings) => Some(Stages::Refused(first_error(findings))),
     };
     (stages, planned.ok())

@@ -9,15 +9,15 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 
 use super::objections::{Situation, jobs_without_return};
-use crate::apply::look::fields::{Manifests, handed_over};
-use crate::apply::look::inventory::{is_node_set, is_protected, is_workload, label, values_of};
+use crate::apply::look::fields::{Manifests, handed_over, has_manifest};
+use crate::apply::look::inventory::{is_deleted, is_node_set, is_protected, is_workload, label, values_of};
 use crate::apply::store::record::Record;
 use crate::apply::{Error, Result, listed};
 use crate::cluster::{Cascade, ObjectRef};
 use crate::manifest::json::text;
 use crate::manifest::{Object, is_carried_values, keep_marks};
 use crate::model::resolved::STAGE_LABEL;
-use crate::observe::rollout::{has, is_observed, pods_of};
+use crate::observe::rollout::{has, has_succeeded, is_observed, pods_of};
 use crate::plan::format::Action;
 use crate::plan::{of_id, stage_of};
 
@@ -164,6 +164,23 @@ fn changing<'s>(situation: &Situation<'s>) -> impl Iterator<Item = (ObjectRef, &
     })
 }
 
+/// Returns the objects that an apply would leave as they are. The stage itself may delete a Job that has not succeeded, and
+/// whatever belongs to a stage.
+pub fn settled(situation: &Situation) -> BTreeSet<ObjectRef> {
+    let (inventory, changing) = (situation.inventory, BTreeSet::from_iter(changing(situation).map(|(name, _)| name)));
+    let is_settled = |name: &ObjectRef, manifest: &Value| {
+        let stays = !changing.contains(name)
+            && !situation.replacements.contains(name)
+            && label(manifest, STAGE_LABEL).is_none();
+        inventory.get(name).filter(|_| stays).is_some_and(|live| {
+            let is_at_rest = !is_deleted(live) && (!name.is_job() || has_succeeded(live));
+            is_at_rest && has_manifest(live, &with_marks(manifest, situation), &inventory.mode)
+        })
+    };
+    let named = values_of(situation.stage.wanted()).map(|manifest| (ObjectRef::of(manifest), manifest));
+    named.filter(|(name, manifest)| is_settled(name, manifest)).map(|(name, _)| name).collect()
+}
+
 pub fn handovers(situation: &Situation) -> Vec<Step> {
     let Situation { stage, inventory, replacements, .. } = situation;
     let before = inventory.rendered_before(stage.previous(), stage.wanted());
@@ -221,7 +238,13 @@ fn postponed(situation: &Situation) -> Vec<&'static str> {
     absent.map(|(_, (stage, ..))| stage).filter(|stage| !is_planned(stage)).collect()
 }
 
-pub fn of_action(action: &Action, situation: &Situation, known: &BTreeSet<ObjectRef>) -> Result<Vec<Step>> {
+/// `known` are the objects that may be pruned, and `settled` is the result of [`settled`].
+pub fn of_action(
+    action: &Action,
+    situation: &Situation,
+    known: &BTreeSet<ObjectRef>,
+    settled: &BTreeSet<ObjectRef>,
+) -> Result<Vec<Step>> {
     let Situation { stage, inventory, replacements, .. } = situation;
     let pvcs = |names: &[String]| Vec::from_iter(names.iter().map(|name| ObjectRef::pvc(name)));
     let orphan = |names: &[ObjectRef]| {
@@ -250,7 +273,8 @@ pub fn of_action(action: &Action, situation: &Situation, known: &BTreeSet<Object
             let has_failed =
                 |name: &ObjectRef| name.is_job() && inventory.get(name).is_some_and(|job| has(job, "Failed"));
             let mut steps = removal(now().map(ObjectRef::of).filter(has_failed).collect(), Cascade::Background);
-            steps.push(Step::Apply(now().map(|object| with_marks(object, situation)).collect()));
+            let differing = now().filter(|object| !settled.contains(&ObjectRef::of(object)));
+            steps.push(Step::Apply(differing.map(|object| with_marks(object, situation)).collect()));
             steps
         }
         Action::Prune { .. } => {
@@ -273,8 +297,10 @@ pub fn of_action(action: &Action, situation: &Situation, known: &BTreeSet<Object
                 values_of(stage.wanted()).filter(has_old_pods).map(|set| Step::ReplacePods(ObjectRef::of(set)));
             let later: Vec<ObjectRef> =
                 values_of(stage.wanted()).filter(|job| has_label(job, &postponed)).map(ObjectRef::of).collect();
+            // A Job that has succeeded may expire at any moment.
+            let is_open = |name: &&ObjectRef| !(later.contains(name) || name.is_job() && settled.contains(name));
+            let mut names: Vec<ObjectRef> = objects.iter().filter(is_open).cloned().collect();
             // The cluster may differ from the folder before, so that more workloads change than the plan has seen.
-            let mut names: Vec<ObjectRef> = objects.iter().filter(|name| !later.contains(name)).cloned().collect();
             names.extend(
                 changing(situation)
                     .filter(|(_, object)| is_workload(object))

@@ -55,7 +55,7 @@ impl Chooser<'_> {
             object
         };
         let live = snapshot.objects.iter().filter(|object| label(object, PLATFORM_LABEL) == Some(&snapshot.platform));
-        let rendered = values_of(&running.objects).filter(|object| !has_entries(object)).map(with_scale);
+        let rendered = values_of(running.objects()).filter(|object| !has_entries(object)).map(with_scale);
         rendered.chain(live.filter(has_entries).cloned()).collect()
     }
 
@@ -111,13 +111,14 @@ impl Chooser<'_> {
             let differing = differing(objects);
             Vec::from_iter(values_of(objects).map(ObjectRef::of).filter(|name| !differing.contains(name)))
         };
-        let mut differences = differing(&running.objects);
+        let mut differences = differing(running.objects());
         // A sync that has failed half-way is no overlay.
         if let Some((sets, synced)) = &running.unsynced {
             let explained: BTreeSet<ObjectRef> =
-                [sets.clone(), matching(synced), matching(objects)].into_iter().flatten().collect();
-            differences
-                .retain(|name| !explained.contains(name) && values_of(synced).any(|own| ObjectRef::of(own) == *name));
+                [sets.clone(), matching(synced.objects()), matching(objects)].into_iter().flatten().collect();
+            differences.retain(|name| {
+                !explained.contains(name) && values_of(synced.objects()).any(|own| ObjectRef::of(own) == *name)
+            });
         }
         if !differences.is_empty() {
             let text = format!(

@@ -14,17 +14,20 @@
 //! An upgrade is not reverted stage by stage while its controllers are down, because no broker would get Ready. A new plan then
 //! gives all nodes the older version at once.
 
+use std::sync::Arc;
+
 use super::course::{Chooser, IN_STAGES, Way, nothing_to_roll_back};
 use super::objections::Situation;
 use super::review::{Change, Review, review};
 use super::route::{self, Ending, Position, Route, StageRun, Task};
-use super::{Inputs, Stages, downgrade};
+use super::{Inputs, Sides, Stages, downgrade};
 use crate::apply::look::inventory::{carried, is_node_set, is_up, values_of};
 use crate::apply::store::record::{Progress, State};
 use crate::apply::store::running::{self, OTHER_NODES, Running, Source, Sources};
 use crate::apply::{Error, LoadedPlan, Result};
 use crate::change::accept::{Acceptances, Objection};
 use crate::change::risks::RiskName;
+use crate::change::summary;
 use crate::manifest::{Object, is_same_platform};
 use crate::pipeline::carried::shape;
 use crate::plan::{self, Request, Saved, Side, Transition};
@@ -51,8 +54,9 @@ impl Chooser<'_> {
         self.course.acceptances = Acceptances::new(start.as_ref().map(|start| &start.tree), &new.tree);
     }
 
-    /// Chooses the way to the values `new`, which render `objects`.
-    pub fn for_values(&mut self, new: &Side, objects: &[Object]) -> Result<Way> {
+    /// Chooses the way to the values `new`.
+    pub fn for_values(&mut self, new: &Arc<plan::State>) -> Result<Way> {
+        let objects = new.objects();
         let is_rollback = self.inputs.options.is_rollback;
         let recorded = (is_rollback || self.record().unfinished().is_some()).then(|| self.recorded(new)).flatten();
         let way = match recorded {
@@ -68,12 +72,14 @@ impl Chooser<'_> {
                 }
                 Way::Follow(route)
             }
-            Some(recorded) if recorded.progress.state != State::Ended => {
-                self.leave_unfinished(recorded, new, objects)?
-            }
-            _ => self.new_course(new, objects)?,
+            Some(recorded) if recorded.progress.state != State::Ended => self.leave_unfinished(recorded, new)?,
+            _ => self.new_course(new)?,
         };
-        Ok(if let Way::Follow(route) = way { Way::Follow(Route { target: Some(new.clone()), ..route }) } else { way })
+        Ok(if let Way::Follow(route) = way {
+            Way::Follow(Route { target: Some(new.side.clone()), ..route })
+        } else {
+            way
+        })
     }
 
     /// Returns the names with which a plan is made: those of the flags, and those that the values accept.
@@ -86,32 +92,43 @@ impl Chooser<'_> {
     /// Like [`Chooser::accepted`], for a plan from `running` to `objects`. Kafka decides about an older version, not the planner.
     fn accepted_from(&self, running: &Running, objects: &[Object]) -> Vec<String> {
         let mut names = self.accepted();
-        let goes_back = downgrade::older(objects, values_of(&running.objects)).next().is_some();
+        let goes_back = downgrade::older(objects, values_of(running.objects())).next().is_some();
         if goes_back && !RiskName::VERSION_ORDER.is_among(&names) {
             names.push(RiskName::VERSION_ORDER.to_string());
         }
         names
     }
 
-    fn plan(&self, old: &Side, new: &Side, accepted: &[String], cleans_up: bool) -> Result<LoadedPlan> {
-        Ok(plan::change(old, new, &Request { accepted, cleans_up, ..*self.inputs.rendering })?.into())
+    fn plan(
+        &self,
+        old: &Arc<plan::State>,
+        new: &Arc<plan::State>,
+        accepted: &[String],
+        cleans_up: bool,
+    ) -> Result<LoadedPlan> {
+        Ok(plan::change_between(old, new, &Request { accepted, cleans_up, ..*self.inputs.rendering })?.into())
     }
 
-    fn recorded(&self, new: &Side) -> Option<Recorded> {
-        let (record, saved) = (self.record(), new.save());
+    fn render(&self, side: Side) -> Option<Arc<plan::State>> {
+        plan::State::plain(side, self.inputs.rendering).ok()
+    }
+
+    fn recorded(&self, new: &Arc<plan::State>) -> Option<Recorded> {
+        let (record, saved) = (self.record(), new.side.save());
         let progress = record.progress.as_ref()?;
         let target = progress
             .target
             .as_ref()
             .filter(|target| **target != saved)
-            .map_or_else(|| Some(new.clone()), Saved::open)?;
+            .map_or_else(|| Some(new.clone()), |target| self.render(target.open()?))?;
         // A further risk that the user accepts may change a Job, and so make it another plan. No way back depends on that.
         let more = self
             .accepted()
             .into_iter()
             .filter(|name| !self.inputs.options.is_rollback && !progress.accepted.contains(name));
         let accepted: Vec<String> = progress.accepted.iter().cloned().chain(more).collect();
-        let plan = self.plan(&progress.origin.as_ref()?.open()?, &target, &accepted, progress.cleans_up).ok()?;
+        let plan =
+            self.plan(&self.render(progress.origin.as_ref()?.open()?)?, &target, &accepted, progress.cleans_up).ok()?;
         let position = plan.plan.position(&progress.folder).map(|position| (position, progress.state));
         let is_identical = plan.plan.id == progress.plan;
         // Old records have no target.
@@ -126,14 +143,15 @@ impl Chooser<'_> {
         })
     }
 
-    fn leave_unfinished(&mut self, recorded: Recorded, new: &Side, objects: &[Object]) -> Result<Way> {
+    fn leave_unfinished(&mut self, recorded: Recorded, new: &Arc<plan::State>) -> Result<Way> {
+        let objects = new.objects();
         let plan = &recorded.plan;
         let is_start = is_same_platform(plan.start(), objects);
         let resumed = match is_same_platform(plan.end(), objects) {
             true if recorded.is_identical => Some(recorded),
             true => None,
             false if !is_start && has_same_shape(plan.end(), objects) => self.retargeted(&recorded, new),
-            false if is_start || has_same_shape(plan.start(), objects) => return self.revert(&recorded, new, objects),
+            false if is_start || has_same_shape(plan.start(), objects) => return self.revert(&recorded, new),
             false => None,
         };
         match resumed.filter(|_| !self.inputs.options.is_rollback) {
@@ -141,42 +159,45 @@ impl Chooser<'_> {
                 self.own_objects_of(&plan);
                 Ok(Way::Follow(route::forward(&plan, &self.continued(progress), position, None, false)?))
             }
-            None => self.new_course(new, objects),
+            None => self.new_course(new),
         }
     }
 
     /// Lets an unfinished plan go on with other topics and users. A new plan would forget where it has started.
-    fn retargeted(&self, recorded: &Recorded, new: &Side) -> Option<Recorded> {
+    fn retargeted(&self, recorded: &Recorded, new: &Arc<plan::State>) -> Option<Recorded> {
         let Recorded { plan, progress, .. } = Some(recorded).filter(|recorded| recorded.plan.plan.has_stages())?;
         // The new values may correct a user on which a stage has failed, so the stages before the last need it too.
-        let updated = carried(values_of(plan.start())).and_then(|config_map| running::side_of(config_map, new).ok());
+        let updated =
+            carried(values_of(plan.start())).and_then(|config_map| running::side_of(config_map, &new.side).ok());
         let state = if let State::RollingBack(_) = progress.state { progress.state } else { State::Running };
         updated.into_iter().chain(progress.origin.as_ref().and_then(Saved::open)).find_map(|origin| {
+            let origin = self.render(origin)?;
             let plan = self.plan(&origin, new, &progress.accepted, progress.cleans_up).ok()?;
             let position = Some((plan.plan.position(&progress.folder)?, state));
-            let (origin, target) = (Some(origin.save()), Some(new.save()));
+            let (origin, target) = (Some(origin.side.save()), Some(new.side.save()));
             let progress = Progress { plan: plan.plan.id.clone(), origin, target, state, ..progress.clone() };
             Some(Recorded { plan, progress, position, is_identical: true })
         })
     }
 
     /// Rolls back an unfinished plan that has started from these values. From a stage without a rollback, a new plan may lead back.
-    fn revert(&mut self, recorded: &Recorded, new: &Side, objects: &[Object]) -> Result<Way> {
+    fn revert(&mut self, recorded: &Recorded, new: &Arc<plan::State>) -> Result<Way> {
+        let objects = new.objects();
         let Recorded { plan, progress, position, .. } = recorded;
         let mut route = route::back(plan, progress, *position, None)?;
         let goes_back = || downgrade::older(objects, self.inputs.snapshot.workloads()).next().is_some();
         let is_held_up = downgrade::awaited_in_vain(&route, self.inputs.snapshot).is_some();
         match &route.ending {
-            Ending::Complete if is_held_up && !self.inputs.options.is_rollback => return self.new_course(new, objects),
+            Ending::Complete if is_held_up && !self.inputs.options.is_rollback => return self.new_course(new),
             Ending::Complete if is_same_platform(plan.start(), objects) => {}
             Ending::NoReturn(reason) if goes_back() => {
                 let way_out =
                     if self.tool.is_some() { "Restore the new values in Git".to_owned() } else { progress.describe() };
                 return Err(Error::Stopped(format!("{reason} {way_out}")));
             }
-            Ending::NoReturn(reason) => return self.new_course_past(reason, new, objects),
+            Ending::NoReturn(reason) => return self.new_course_past(reason, new),
             Ending::Stays(reason) | Ending::Blocked(reason) if route.tasks.is_empty() => {
-                return self.new_course_past(reason, new, objects);
+                return self.new_course_past(reason, new);
             }
             _ => route.ending = Ending::ChooseAgain,
         }
@@ -187,7 +208,8 @@ impl Chooser<'_> {
     }
 
     /// Rolls back a plan that has ended, if the cluster is still at its end and all its stages have a rollback.
-    fn revert_ended(&mut self, new: &Side, objects: &[Object]) -> Option<Route> {
+    fn revert_ended(&mut self, new: &Arc<plan::State>) -> Option<Route> {
+        let objects = new.objects();
         let Recorded { plan, progress, position, .. } =
             self.recorded(new).filter(|recorded| recorded.progress.state == State::Ended)?;
         let is_at_end = || self.inventory(plan.end()).differences(plan.end()).is_empty();
@@ -206,8 +228,8 @@ impl Chooser<'_> {
     }
 
     /// Like [`Chooser::new_course`]. If that fails, the user hears why the plan is not simply rolled back.
-    fn new_course_past(&mut self, obstacle: &str, new: &Side, objects: &[Object]) -> Result<Way> {
-        self.new_course(new, objects).map_err(|error| {
+    fn new_course_past(&mut self, obstacle: &str, new: &Arc<plan::State>) -> Result<Way> {
+        self.new_course(new).map_err(|error| {
             if self.tool.is_some() {
                 return Error::Stopped(format!("{obstacle} A new plan from there has stopped: {}", error.line()));
             }
@@ -216,16 +238,17 @@ impl Chooser<'_> {
         })
     }
 
-    fn new_course(&mut self, new: &Side, objects: &[Object]) -> Result<Way> {
+    fn new_course(&mut self, new: &Arc<plan::State>) -> Result<Way> {
+        let objects = new.objects();
         let Inputs { options, rendering, snapshot } = self.inputs;
         if options.is_rollback {
             return Err(nothing_to_roll_back());
         }
         if snapshot.workloads().next().is_none() {
-            return self.without_plan(new, objects, None);
+            return self.without_plan(new, None);
         }
         let ownership = &self.course.standing.ownership;
-        let found = Sources { snapshot, record: self.record(), ownership, rendering }.running(new);
+        let found = Sources { snapshot, record: self.record(), ownership, rendering }.running(&new.side);
         // Under a GitOps tool, an overlay can be the cause, and it stays.
         let is_known = |running: &Running| !running.has_other_nodes || self.may_leave_to_tool();
         let candidates =
@@ -234,48 +257,51 @@ impl Chooser<'_> {
                 Err(reason) if self.may_leave_to_tool() => return self.sync_from_unknown(objects, &reason),
                 Err(reason) => {
                     self.note(format!("note: cpgen does not know the values that run, because {reason}"));
-                    return self.without_plan(new, objects, None);
+                    return self.without_plan(new, None);
                 }
             };
         match (&candidates[..], self.record().unfinished()) {
-            _ if RiskName::UNSTAGED.is_among(&options.accepted) => self.without_plan(new, objects, candidates.first()),
-            ([running], None) => self.begin_change(running, new, objects),
+            _ if RiskName::UNSTAGED.is_among(&options.accepted) => self.without_plan(new, candidates.first()),
+            ([running], None) => self.begin_change(running, new),
             (_, progress) => {
                 self.course.notes.extend(
                     progress.map(|progress| format!("note: {}. This run takes its place", progress.describe())),
                 );
-                let (plan, running) = self.best_plan(&candidates, new, objects)?;
+                let (plan, running) = self.best_plan(&candidates, new)?;
                 self.begin_plan(&plan, running, self.accepted_from(running, objects))
             }
         }
     }
 
-    fn without_plan(&mut self, new: &Side, objects: &[Object], running: Option<&Running>) -> Result<Way> {
+    fn without_plan(&mut self, new: &Arc<plan::State>, running: Option<&Running>) -> Result<Way> {
+        let objects = new.objects();
         if self.may_leave_to_tool() {
             return Ok(self.leave_to_tool(objects, Vec::new(), &Default::default()));
         }
         self.object_to_abandoning();
-        Ok(Way::Follow(self.at_once(objects, Some(new), running)?))
+        Ok(Way::Follow(self.at_once(objects, Some(&new.side), running)?))
     }
 
     /// Chooses the way from known values, while no plan is unfinished.
-    fn begin_change(&mut self, running: &Running, new: &Side, objects: &[Object]) -> Result<Way> {
+    fn begin_change(&mut self, running: &Running, new: &Arc<plan::State>) -> Result<Way> {
+        let objects = new.objects();
         let Inputs { rendering, snapshot, .. } = self.inputs;
         self.describe(running);
-        if !self.may_leave_to_tool() && is_same_platform(&running.objects, objects) {
-            return Ok(Way::Follow(self.at_once(objects, Some(new), Some(running))?));
-        }
-        let accepted = self.accepted_from(running, objects);
-        if RiskName::VERSION_ORDER.is_among(&accepted)
-            && let Some(route) = self.revert_ended(new, objects)
-        {
-            return Ok(Way::Follow(route));
+        if !self.may_leave_to_tool() && is_same_platform(running.objects(), objects) {
+            return Ok(Way::Follow(self.at_once(objects, Some(&new.side), Some(running))?));
         }
         let mut diff =
             Transition::new(self.before_change(running).into_iter(), objects, &snapshot.namespace, snapshot.minor).diff;
+        self.course.summary = summary(&diff, Some([&running.state.side.tree, &new.side.tree]));
+        let accepted = self.accepted_from(running, objects);
+        if RiskName::VERSION_ORDER.is_among(&accepted)
+            && let Some(route) = self.revert_ended(new)
+        {
+            return Ok(Way::Follow(route));
+        }
         let acceptances = &self.course.acceptances;
         let change = Change {
-            sides: Some([&running.side, new]),
+            sides: Some(Sides::Rendered([&running.state, new])),
             acceptances,
             is_staged: true,
             minds_unstaged: true,
@@ -289,17 +315,18 @@ impl Chooser<'_> {
         if self.may_leave_to_tool() && (skips_stages || is_plain) {
             return Ok(self.leave_to_tool(objects, risks, &diff));
         }
+        // The plan compares the platforms again.
+        drop(diff);
         if skips_stages {
-            return self.without_plan(new, objects, Some(running));
+            return self.without_plan(new, Some(running));
         }
-        let plan = match written
-            .map_or_else(|| self.plan(&running.side, new, &names, false), |written| Ok(written.into()))
-        {
-            Ok(plan) => plan,
-            Err(error) => {
-                return self.revert_ended(new, objects).map(Way::Follow).ok_or_else(|| self.unplannable(error, &risks));
-            }
-        };
+        let plan =
+            match written.map_or_else(|| self.plan(&running.state, new, &names, false), |written| Ok(written.into())) {
+                Ok(plan) => plan,
+                Err(error) => {
+                    return self.revert_ended(new).map(Way::Follow).ok_or_else(|| self.unplannable(error, &risks));
+                }
+            };
         // A point of no return is asked for at its stage, and Kafka decides about an older version.
         let is_open_now = |objection: &Objection| {
             let is_pruned = objection.risk == RiskName::LEFTOVER_JOB && self.tool.is_none();
@@ -362,16 +389,13 @@ impl Chooser<'_> {
     }
 
     /// Returns the plan from the first values that the cluster is not ahead of in a dangerous way, or else the first plan.
-    fn best_plan<'r>(
-        &self,
-        candidates: &'r [Running],
-        new: &Side,
-        objects: &[Object],
-    ) -> Result<(LoadedPlan, &'r Running)> {
+    fn best_plan<'r>(&self, candidates: &'r [Running], new: &Arc<plan::State>) -> Result<(LoadedPlan, &'r Running)> {
+        let objects = new.objects();
         let mut first = None;
         for running in candidates {
-            let planned =
-                self.plan(&running.side, new, &self.accepted_from(running, objects), false).map(|plan| (plan, running));
+            let planned = self
+                .plan(&running.state, new, &self.accepted_from(running, objects), false)
+                .map(|plan| (plan, running));
             if let Ok((plan, _)) = &planned {
                 let is_surprising = |stage: &StageRun| {
                     Situation::new(stage, &self.inventory(stage.wanted())).surprises().next().is_some()

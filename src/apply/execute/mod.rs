@@ -3,6 +3,7 @@
 //! Before each step that writes, it passes a [`Gate`], at which the run looks again. It keeps the snapshot of the decision up to
 //! date with its own writes, so that the run can tell them from those of others, and deletes only the UIDs that it has there.
 
+mod headway;
 mod pods;
 mod wait;
 

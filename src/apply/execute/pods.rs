@@ -16,6 +16,7 @@ use std::time::Duration;
 use kube_verdict::pod::items;
 use serde_json::{Value, json};
 
+use super::headway::Headway;
 use super::wait::{FOLLOW, Look, PAUSE, Waiter, short};
 use super::{delete, uid};
 use crate::apply::decide::lacks_claim;
@@ -52,12 +53,13 @@ pub fn restart(waiter: &Waiter, chosen: &[Value], may_stop: &mut MayStop) -> Res
     let was_down: BTreeSet<&str> = chosen.iter().filter(is_down).map(uid).collect();
     let (total, mut stopped, mut why) = (remaining.len() as u64, None::<Value>, String::new());
     let mut stopper = Stopper { session, may_evict: true };
+    let (mut headway, mut advance) = (Headway::default(), None);
     let is_complete = waiter.is_complete_in_time(Some(&cluster.query(&["pod"])), |turn| {
         // Asking Kafka takes several calls, and is of no use while the pod is away.
         if let Some(old) = stopped.as_ref().filter(|old| roll::is_node(old) && !turn.explains) {
             let new = cluster.get(&[ObjectRef::of(old)])?.pop();
             if new.is_none_or(|new| uid(&new) == uid(old) || !pod::is_ready(&new)) {
-                return Ok(Look::Waiting { state: remaining.len().to_string(), again: AGAIN });
+                return Ok(Look::Waiting { state: format!("{} {}", remaining.len(), headway.steps), again: AGAIN });
             }
         }
         let gone = || Error::Stopped(format!("somebody has removed the platform {}", cluster.platform));
@@ -79,7 +81,7 @@ pub fn restart(waiter: &Waiter, chosen: &[Value], may_stop: &mut MayStop) -> Res
             may_stop(next)?;
             if stopper.stop(next)? {
                 remaining.remove(uid(next));
-                stopped = Some((*next).clone());
+                (stopped, advance) = (Some((*next).clone()), None);
             } else {
                 reason = Some(format!(
                     "the disruption budget of {} allows no eviction now, as during a drain",
@@ -87,12 +89,15 @@ pub fn restart(waiter: &Waiter, chosen: &[Value], may_stop: &mut MayStop) -> Res
                 ));
             }
         }
+        if let Some(old) = stopped.as_ref().filter(|_| is_pending && turn.explains) {
+            advance = headway.of_successor(cluster, &observation, old, turn.waited);
+        }
         why = reason.unwrap_or_default();
-        console.show("pods", &rollout, &why);
+        console.show("pods", &rollout, advance.as_ref().filter(|_| is_pending).unwrap_or(&why));
         Ok(if is_complete {
             Look::Complete
         } else {
-            Look::Waiting { state: remaining.len().to_string(), again: AGAIN }
+            Look::Waiting { state: format!("{} {}", remaining.len(), headway.steps), again: AGAIN }
         })
     })?;
     let (seconds, separator) = (options.idle_timeout.as_secs(), if why.is_empty() { "" } else { ": " });
@@ -175,7 +180,7 @@ pub fn announce_stop(session: &Session, pods: &[Value]) -> Result<()> {
 pub fn replace(waiter: &Waiter, name: &ObjectRef, may_stop: &mut MayStop) -> Result<()> {
     let session @ Session { cluster, console, .. } = waiter.session;
     let mut stable_since: Option<Duration> = None;
-    let mut why = String::new();
+    let (mut why, mut headway) = (String::new(), Headway::default());
     waiter.until(Some(&cluster.query(&["statefulset.apps"])), |turn| {
         let Some(set) = cluster.get(std::slice::from_ref(name))?.pop() else {
             return Ok(Look::Complete);
@@ -198,7 +203,8 @@ pub fn replace(waiter: &Waiter, name: &ObjectRef, may_stop: &mut MayStop) -> Res
         if is_stable {
             why.clear();
         } else if turn.explains {
-            why = reason(cluster.kubectl, &set, &pods, &waiter.warnings());
+            let advance = headway.of_objects(cluster, &[&set], &pods, turn.waited).pop().flatten();
+            why = advance.unwrap_or_else(|| reason(cluster.kubectl, &set, &pods, &waiter.warnings()));
         }
         console.show(&short(name), &rollout, &why);
         let settled = Duration::from_secs(set["spec"]["minReadySeconds"].as_u64().unwrap_or(0));
@@ -209,7 +215,11 @@ pub fn replace(waiter: &Waiter, name: &ObjectRef, may_stop: &mut MayStop) -> Res
             (stable_since, again) = (None, FOLLOW);
             delete(session, &[next], Cascade::Background)?;
         }
-        Ok(if is_complete { Look::Complete } else { Look::Waiting { state: rollout.text, again } })
+        Ok(if is_complete {
+            Look::Complete
+        } else {
+            Look::Waiting { state: format!("{done} {}", headway.steps), again }
+        })
     })
 }
 

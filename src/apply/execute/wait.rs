@@ -1,7 +1,8 @@
 //! Waits for workloads, Jobs and PVCs, and shows how far they are.
 //!
 //! Each call of kubectl costs about 0.1 s of CPU. So a wait looks at the cluster when a watch reports a change, and otherwise
-//! seldom. It asks why a pod is stuck only after some time without progress, and then less and less often.
+//! seldom. It asks why a pod is stuck only after some time without progress, and then less and less often. It then also looks
+//! for the progress inside the pods ([`Headway`]).
 
 use std::cell::Cell;
 use std::collections::{BTreeSet, HashMap};
@@ -11,6 +12,7 @@ use kube_verdict::pod::items;
 use kube_verdict::text::Quantity;
 use serde_json::Value;
 
+use super::headway::Headway;
 use super::still_there;
 use crate::apply::host::TICK;
 use crate::apply::look::inventory::label;
@@ -32,6 +34,8 @@ pub const FOLLOW: Duration = Duration::from_secs(30);
 const OUTAGE: Duration = Duration::from_secs(60);
 /// After this many restarts of a container, the user hears how to go back.
 const CRASHES: u64 = 3;
+/// From so many Jobs on, a wait estimates when all are complete.
+const MANY_JOBS: u64 = 5;
 
 /// What one look at the cluster has found.
 pub enum Look {
@@ -80,7 +84,9 @@ impl Waiter<'_> {
         let (host, timeout) = (self.session.host, self.session.options.idle_timeout);
         let begin = host.now();
         let (mut known, mut changed, mut answered) = (None, begin, begin);
-        let (mut interval, mut explanation) = (EXPLAIN, begin + EXPLAIN);
+        // Progress inside a pod shows only between two explanations.
+        let first = EXPLAIN.min(timeout / 2);
+        let (mut interval, mut explanation) = (first, begin + first);
         let result = loop {
             let now = host.now();
             let is_late = known.is_some() && now - changed >= timeout;
@@ -94,7 +100,7 @@ impl Waiter<'_> {
                 Ok(Look::Waiting { state, again }) => {
                     answered = now;
                     if known.as_ref() != Some(&state) {
-                        (known, changed, interval, explanation) = (Some(state), now, EXPLAIN, now + EXPLAIN);
+                        (known, changed, interval, explanation) = (Some(state), now, first, now + first);
                     } else if is_late {
                         break Ok(false);
                     }
@@ -149,9 +155,14 @@ impl Waiter<'_> {
         let mut reasons: HashMap<ObjectRef, (u64, String)> = HashMap::new();
         let mut logs: HashMap<ObjectRef, Log> = HashMap::new();
         // What is complete stays so: a pod that a later fault restarts does not belong to this change.
-        let mut open = names.to_vec();
+        let (mut open, mut headway) = (names.to_vec(), Headway::default());
+        let jobs = names.iter().filter(|name| name.is_job()).count() as u64;
         self.until(Some(&watched), |turn| {
-            let found = cluster.get(&open)?;
+            let mut found = cluster.get(&open)?;
+            found.sort_by_cached_key(|object| {
+                let name = ObjectRef::of(object);
+                open.iter().position(|own| *own == name)
+            });
             let all: Vec<(ObjectRef, &Value, Rollout)> =
                 found.iter().map(|object| (ObjectRef::of(object), object, rollout::of(object, needs_all))).collect();
             if let Some(gone) = open.iter().find(|name| !all.iter().any(|(found, ..)| found == *name)) {
@@ -172,8 +183,13 @@ impl Waiter<'_> {
             let stuck: Vec<_> = all.iter().filter(is_stuck).collect();
             if !stuck.is_empty() {
                 let (pods, events) = (self.pods(), self.warnings());
-                for (name, object, rollout) in stuck {
-                    reasons.insert(name.clone(), (rollout.done, reason(cluster.kubectl, object, &pods, &events)));
+                let objects = Vec::from_iter(stuck.iter().map(|(_, object, _)| *object));
+                let advances = headway.of_objects(cluster, &objects, &pods, turn.waited);
+                for ((name, object, rollout), advance) in stuck.into_iter().zip(advances) {
+                    let why = advance
+                        .filter(|_| !rollout.has_failed)
+                        .unwrap_or_else(|| reason(cluster.kubectl, object, &pods, &events));
+                    reasons.insert(name.clone(), (rollout.done, why));
                     let keeps_crashing = object["kind"] != "Job" && pods_of(object, &pods).into_iter().any(has_crashed);
                     if keeps_crashing && let Some(way) = self.way_back.take() {
                         console.say(format!("  {name} keeps crashing; to go back, {way}"));
@@ -195,9 +211,18 @@ impl Waiter<'_> {
                 }
                 open.retain(|other| other != name || !rollout.is_complete);
             }
+            // The Jobs of teams take turns.
+            let left = open.iter().filter(|name| name.is_job()).count() as u64;
+            if let Some(estimate) =
+                (jobs >= MANY_JOBS).then(|| headway.gauge("Jobs".to_owned(), left, 1, turn.waited)).flatten()
+            {
+                let (done, is_complete) = (jobs - left, left == 0);
+                let text = format!("{done} of {jobs} complete{estimate}");
+                console.show("Jobs", &Rollout { done, total: jobs, text, is_complete, has_failed: false }, "");
+            }
             // A pod that crashes again and again changes what is available, but not what is done.
             let done: Vec<u64> = all.iter().map(|(.., rollout)| rollout.done).collect();
-            let state = format!("{done:?} {}", logs.values().map(|log| log.total).sum::<usize>());
+            let state = format!("{done:?} {} {}", logs.values().map(|log| log.total).sum::<usize>(), headway.steps);
             let due =
                 logs.iter().filter(|(name, _)| open.contains(name)).map(|(_, log)| log.due.saturating_sub(turn.waited));
             Ok(if open.is_empty() {

@@ -6,9 +6,11 @@ use serde_json::Value;
 
 use super::{Connection, unless_forbidden};
 use crate::apply::Result;
+use crate::apply::console::Console;
 use crate::apply::decide::Checks;
 use crate::cluster::{ObjectRef, Outline};
 use crate::manifest::json::text;
+use crate::observe::rollout::Rollout;
 use crate::observe::{self, Fact, MetadataLevel, Partitions};
 
 /// The answers to [`Checks`]. What they have not asked for is `None` or empty.
@@ -31,7 +33,7 @@ pub fn is_url(cluster: &str) -> bool {
 }
 
 impl Connection<'_> {
-    pub fn facts(&self, checks: &Checks) -> Result<Facts> {
+    pub fn facts(&self, checks: &Checks, console: &Console) -> Result<Facts> {
         let Connection { kubectl, namespace, .. } = self;
         let mut facts = Facts { namespace: namespace.clone(), ..Facts::default() };
         facts.cluster = match &checks.cluster {
@@ -50,7 +52,7 @@ impl Connection<'_> {
             names.entry(requirement.kind).or_default().extend(name);
         }
         for (kind, names) in names {
-            let found = unless_forbidden(kubectl.outlines(namespace, kind, &Vec::from_iter(names)))?;
+            let found = unless_forbidden(self.outlines(kind, &Vec::from_iter(names), console))?;
             facts.outlines.extend(found.map(|found| (kind, found)));
         }
         let claims = checks.stopping.iter().flat_map(|pod| &pod.claims).map(|claim| ObjectRef::pvc(claim));
@@ -63,5 +65,27 @@ impl Connection<'_> {
                 checks.downgrades.first().map(|_| observe::metadata_level(*kubectl, namespace, &pods));
         }
         Ok(facts)
+    }
+
+    /// Shows how far it is if there are many.
+    fn outlines(&self, kind: &str, names: &[&str], console: &Console) -> crate::cluster::Result<Vec<Outline>> {
+        const ROUND: usize = 1000;
+        if names.len() <= ROUND {
+            return self.kubectl.outlines(&self.namespace, kind, names);
+        }
+        let (mut found, mut done, total) = (Vec::new(), 0, names.len() as u64);
+        let result = names.chunks(ROUND).try_for_each(|round| {
+            found.extend(self.kubectl.outlines(&self.namespace, kind, round)?);
+            done += round.len() as u64;
+            let text = format!("{done} of {total} checked");
+            console.show(
+                &format!("{kind}s"),
+                &Rollout { done, total, text, is_complete: done == total, has_failed: false },
+                "",
+            );
+            Ok(())
+        });
+        console.end_progress();
+        result.map(|()| found)
     }
 }

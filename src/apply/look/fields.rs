@@ -10,6 +10,7 @@
 use kube_verdict::pod::items;
 use serde_json::{Map, Value, json};
 
+use crate::cluster::ApplyMode;
 use crate::manifest::is_mark;
 use crate::model::resolved::PLATFORM_LABEL;
 
@@ -30,6 +31,39 @@ pub struct Manifests<'m> {
 /// True if a server-side apply has applied the rendered manifest. A client-side apply would then remove no field.
 pub fn is_applied_on_server(live: &Value) -> bool {
     items(&live["metadata"], "managedFields").any(|entry| entry["operation"] == "Apply" && has_applied_manifest(entry))
+}
+
+/// True if a live object has all fields of a manifest, and the last apply of this kind has left it as another one would.
+/// Whether that would remove a field is for `diff` to say.
+pub fn has_manifest(live: &Value, manifest: &Value, mode: &ApplyMode) -> bool {
+    let is_applied = match mode.is_server_side {
+        true => items(&live["metadata"], "managedFields")
+            .any(|entry| is_own(entry, mode.manager()) && has_applied_manifest(entry)),
+        // The next apply removes only the fields that the annotation has.
+        false => {
+            let last = live["metadata"]["annotations"][LAST_APPLIED].as_str().and_then(|text| text.parse().ok());
+            last.is_some_and(|last: Value| contains(&last, manifest) && contains(manifest, &without_namespace(last)))
+        }
+    };
+    is_applied && contains(live, manifest)
+}
+
+/// kubectl adds the namespace to what it records.
+fn without_namespace(mut manifest: Value) -> Value {
+    manifest.get_mut("metadata").and_then(Value::as_object_mut).map(|metadata| metadata.shift_remove("namespace"));
+    manifest
+}
+
+/// The API server omits what is empty or false.
+fn contains(whole: &Value, part: &Value) -> bool {
+    match (whole, part) {
+        (_, Value::Object(fields)) => fields.iter().all(|(key, value)| contains(&whole[key], value)),
+        (Value::Array(own), Value::Array(items)) => {
+            own.len() == items.len() && own.iter().zip(items).all(|(own, item)| contains(own, item))
+        }
+        (Value::Null, _) => [json!([]), json!(""), json!(false), Value::Null].contains(part),
+        _ => whole == part,
+    }
 }
 
 /// True if somebody has set the replicas of a workload beside its manifest, as `kubectl scale` does.

@@ -156,6 +156,10 @@ impl<'o> Inventory<'o> {
 
     /// Predicts what applying `wanted` does. `previous` are the manifests that the cluster is thought to have.
     pub fn compare<'w>(&self, previous: &[Object], wanted: &'w [Object]) -> Transition<'w> {
+        self.transition(previous, wanted, true)
+    }
+
+    fn transition<'w>(&self, previous: &[Object], wanted: &'w [Object], has_risks: bool) -> Transition<'w> {
         let before = self.rendered_before(previous, wanted);
         let after: BTreeMap<ObjectRef, &Value> =
             values_of(wanted).map(|object| (ObjectRef::of(object), object)).collect();
@@ -175,12 +179,12 @@ impl<'o> Inventory<'o> {
         };
         let Snapshot { namespace, minor, .. } = self.snapshot;
         let staying = self.staying(wanted).cloned().collect();
-        Transition::beside(self.objects.iter().map(as_rendered), wanted, staying, namespace, *minor)
+        Transition::of_objects(self.objects.iter().map(as_rendered), wanted, staying, namespace, *minor, has_risks)
     }
 
     /// Returns the objects of a folder that the cluster lacks or has otherwise.
     pub fn differences(&self, objects: &[Object]) -> Vec<ObjectRef> {
-        differences(&self.compare(objects, objects))
+        differences(&self.transition(objects, objects, false))
     }
 }
 

@@ -13,8 +13,9 @@ use kube_verdict::schema::Minor;
 use serde_json::Value;
 
 use super::Result;
+use super::store::parts;
 use super::store::record::Record;
-use crate::cluster::{ErrorKind, Kubectl, ObjectRef, Outline, Query};
+use crate::cluster::{ErrorKind, Kubectl, Listing, ObjectRef, Outline, Query};
 use crate::manifest::Object;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::{self, history};
@@ -32,6 +33,13 @@ pub const KINDS: &str = "configmap service serviceaccount deployment.apps statef
                      tlsroute.gateway.networking.k8s.io route.route.openshift.io";
 
 pub const PVC: &str = "persistentvolumeclaim";
+
+/// Lists objects of a platform that has about so many.
+pub fn list_of(count: usize, kubectl: &dyn Kubectl, query: &Query) -> Result<Listing> {
+    /// From here on, a further call costs less than it saves. Each team has about ten.
+    const MANY_OBJECTS: usize = 80;
+    Ok(if count < MANY_OBJECTS { kubectl.list(query) } else { kubectl.list_large(query) }?)
+}
 
 /// The way to one platform.
 pub struct Connection<'a> {
@@ -70,11 +78,12 @@ impl Connection<'_> {
 
     /// Reads the platform. It fails if the user may not list the kind of a wanted object, or of one that cpgen has `rendered`.
     pub fn snapshot<'r>(&self, needs: &Needs, rendered: impl IntoIterator<Item = &'r ObjectRef>) -> Result<Snapshot> {
-        let mut needed: BTreeSet<String> = rendered.into_iter().map(ObjectRef::resource).collect();
+        let rendered: Vec<String> = rendered.into_iter().map(ObjectRef::resource).collect();
+        let (count, mut needed) = (rendered.len().max(needs.wanted.len()), BTreeSet::from_iter(rendered));
         needed.extend(values_of(needs.wanted).map(|object| ObjectRef::of(object).resource()));
         let mut kinds: BTreeSet<&str> = needed.iter().map(String::as_str).chain(["pod", PVC]).collect();
         kinds.extend(self.kubectl.served(&KINDS.split_whitespace().collect::<Vec<_>>())?);
-        let listing = self.kubectl.list(&self.query(&Vec::from_iter(kinds)))?;
+        let listing = list_of(count, self.kubectl, &self.query(&Vec::from_iter(kinds)))?;
         let mut snapshot = Snapshot::empty(self);
         // A kind whose CRD is gone has no objects.
         for (kind, error) in listing.unread.into_iter().filter(|(_, error)| error.kind == ErrorKind::Forbidden) {
@@ -103,6 +112,7 @@ impl Connection<'_> {
             snapshot.secrets = self.secrets(&secrets_of(&snapshot.objects))?;
             let revisions = history::read(*kubectl, namespace, platform)?;
             snapshot.bookkeeping = revisions.iter().map(|revision| revision.as_seen(platform, namespace)).collect();
+            snapshot.bookkeeping.extend(self.list(&parts::query(namespace, platform))?);
             snapshot.bookkeeping.extend(self.get(&[Record::reference(platform)])?);
         }
         Ok(snapshot)

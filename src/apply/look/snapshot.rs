@@ -29,7 +29,7 @@ pub struct Snapshot {
     pub health: Option<Arc<Observation>>,
     /// See [`super::Needs::surroundings`]. `None` if they could not be read.
     pub secrets: Option<Vec<Outline>>,
-    /// The ConfigMaps of the revisions, and last that of the record.
+    /// The ConfigMaps of the revisions and of large values, and last that of the record.
     pub bookkeeping: Vec<Value>,
 }
 

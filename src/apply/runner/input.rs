@@ -1,4 +1,6 @@
 //! All that the runner needs to render a commit again: the ConfigMap `NAME-runner`, format 1.
+//!
+//! Format 2 is only for an input that would not fit. It goes on in `NAME-runner-2` and so on, which have the same id.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -9,8 +11,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use crate::apply::store::packing::{pack, unpack};
+use crate::apply::store::packing::{pack, split, unpack};
 use crate::apply::store::running::VERSION;
+use crate::check::Checked;
 use crate::manifest::json::text;
 use crate::manifest::{Object, is_carried_values};
 use crate::model::SyncTool;
@@ -18,6 +21,7 @@ use crate::plan::{self, Request, Saved, Side};
 use crate::render::Templates;
 
 const FORMAT: &str = "1";
+const SPREAD_FORMAT: &str = "2";
 
 #[derive(Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -34,7 +38,7 @@ pub struct RunnerInput {
 
 impl RunnerInput {
     /// Returns the input for values that have passed all checks, and the objects that the runner renders from it.
-    pub fn of(tool: SyncTool, side: &Side, templates: &Templates) -> Result<(RunnerInput, Vec<Object>), Findings> {
+    pub fn of(tool: SyncTool, side: &Side, templates: &Templates) -> Result<(RunnerInput, Checked), Findings> {
         // The path of a file depends on the folder in which cpgen runs.
         let files = side.files.iter().map(|(key, file)| (key.clone(), Source::new(key, &file.text)));
         let side = Side { tree: side.tree.clone(), files: Arc::new(files.collect()) };
@@ -47,7 +51,7 @@ impl RunnerInput {
             match plan::render(&side, &Request { templates, exceptions, accepted: &[], cleans_up: false }) {
                 Ok(checked) => {
                     input.checksum = checksum(checked.objects());
-                    return Ok((input, checked.objects().to_vec()));
+                    return Ok((input, checked));
                 }
                 Err(findings) => {
                     let known = input.excepted_rules.len();
@@ -76,14 +80,31 @@ impl RunnerInput {
         Ok(exceptions)
     }
 
-    /// Returns the fields of the ConfigMap. Compressed, the values fit, and Flux's `postBuild` cannot change them.
-    pub fn fields(&self) -> Value {
-        json!({ "data": { "format": FORMAT, "version": VERSION }, "binaryData": { "parcel": pack(self) } })
+    /// Returns the id, and the fields of each ConfigMap. Flux's `postBuild` cannot change compressed values.
+    pub fn fields(&self) -> (String, Vec<Value>) {
+        let packed = pack(self);
+        let mut maps =
+            Vec::from_iter(split(&packed).map(
+                |part| json!({ "data": { "format": FORMAT, "version": VERSION }, "binaryData": { "parcel": part } }),
+            ));
+        let count = maps.len();
+        for data in maps.iter_mut().filter(|_| count > 1).map(|map| &mut map["data"]) {
+            (data["format"], data["parts"]) = (SPREAD_FORMAT.into(), count.to_string().into());
+        }
+        let id = format!("{:.10x}", Sha256::digest(String::from_iter(maps.iter().map(Value::to_string))));
+        maps.iter_mut().for_each(|map| map["data"]["id"] = id.as_str().into());
+        (id, maps)
+    }
+
+    /// Returns the number of ConfigMaps that the first one names.
+    pub fn parts(first: &Value) -> u16 {
+        text(first, "/data/parts").parse().unwrap_or(1)
     }
 
     /// `None` if this version of cpgen cannot read it.
-    pub fn open(config_map: &Value) -> Option<RunnerInput> {
-        unpack(text(config_map, "/binaryData/parcel")).filter(|_| text(config_map, "/data/format") == FORMAT)
+    pub fn open(config_maps: &[Value]) -> Option<RunnerInput> {
+        let is_known = config_maps.iter().all(|map| [FORMAT, SPREAD_FORMAT].contains(&text(map, "/data/format")));
+        unpack(&String::from_iter(config_maps.iter().map(|map| text(map, "/binaryData/parcel")))).filter(|_| is_known)
     }
 }
 

@@ -46,7 +46,7 @@ pub(crate) fn run(platform: &str, id: &str, options: &Options, kubectl: &dyn Kub
     let namespace = &options.namespace.clone().map_or_else(|| kubectl.default_namespace(), Ok)?;
     let transcript = Transcript::new(host);
     let runner = Runner { options, host: &transcript, signal: Signal { kubectl, namespace, platform, id } };
-    let config_map = runner.config_map()?;
+    let config_map = runner.config_map(1)?;
     let result = runner.carry_out(&config_map).map_err(|error| match error {
         // `cpgen status` shows the last line of the log.
         Error::Usage(_) | Error::Busy(_) | Error::Findings(_) => Error::Stopped(error.line()),
@@ -61,17 +61,17 @@ pub(crate) fn run(platform: &str, id: &str, options: &Options, kubectl: &dyn Kub
         Err(error) => error.line(),
     };
     // The first error says more than one from here.
-    if runner.config_map().is_ok() {
+    if runner.config_map(1).is_ok() {
         let _ = runner.signal.fail(&reason, &format!("{}error: {reason}\n", transcript.text()));
     }
     result
 }
 
 impl Runner<'_> {
-    /// Returns the ConfigMap with the input, unless a later commit has replaced it.
-    fn config_map(&self) -> Result<Value> {
+    /// Returns a ConfigMap with the input, unless a later commit has replaced it.
+    fn config_map(&self, number: u16) -> Result<Value> {
         let Signal { kubectl, namespace, platform, id } = self.signal;
-        let name = ObjectRef::new("", "ConfigMap", &objects::name(platform));
+        let name = ObjectRef::new("", "ConfigMap", &objects::numbered(&objects::name(platform), number));
         let found = kubectl.get(namespace, std::slice::from_ref(&name))?.pop();
         found.filter(|config_map| config_map["data"]["id"] == id).ok_or_else(|| {
             Error::Stopped(format!("{name} is gone or belongs to another commit, so this runner changes nothing"))
@@ -88,12 +88,14 @@ impl Runner<'_> {
             )
         };
         let unreadable = || Error::Stopped(format!("the runner cannot read the values: {}", other_version()));
-        let input = RunnerInput::open(config_map).ok_or_else(unreadable)?;
+        let others = (2..=RunnerInput::parts(config_map)).map(|number| self.config_map(number));
+        let input = RunnerInput::open(&[Ok(config_map.clone())].into_iter().chain(others).collect::<Result<Vec<_>>>()?)
+            .ok_or_else(unreadable)?;
         let (templates, exceptions) = (&input.templates(), &input.exceptions().map_err(|_| unreadable())?);
         let request = Request { templates, exceptions, accepted: &[], cleans_up: false };
         let side = input.values.open().ok_or_else(unreadable)?;
-        let objects = plan::render(&side, &request).map_err(|_| unreadable())?.objects().to_vec();
-        let is_faithful = version == VERSION && checksum(&objects) == input.checksum;
+        let state = plan::State::plain(side, &request).map_err(|_| unreadable())?;
+        let is_faithful = version == VERSION && checksum(state.objects()) == input.checksum;
 
         let (tool, manager) = match input.tool {
             SyncTool::Argocd => (Tool::ArgoCd, "argocd-controller"),
@@ -109,7 +111,7 @@ impl Runner<'_> {
         };
         let Signal { kubectl, platform, .. } = self.signal;
         let context = Context { options: &options, rendering: &request, kubectl, host: self.host };
-        let goal = Goal::Commit(side, objects, tool);
+        let goal = Goal::Commit(state, tool);
         if is_left_to_tool(context, platform, &goal)? {
             if !is_faithful {
                 self.host.print(&format!("warning: {}\n", other_version()));
@@ -121,7 +123,7 @@ impl Runner<'_> {
             return Err(Error::Stopped(format!("this change needs stages, but {}", other_version())));
         }
         let when_locked = || {
-            self.config_map()?;
+            self.config_map(1)?;
             if tool == Tool::ArgoCd {
                 deadline::lift(self.signal.kubectl, self.signal.namespace, platform, self.signal.id)?;
                 self.signal.begin()?;

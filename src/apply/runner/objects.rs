@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kube_verdict::pod::items;
 use kube_verdict::source::Findings;
+use kube_verdict::text::Quantity;
 use serde_json::{Value, json};
-use sha2::{Digest, Sha256};
 
 use super::input::RunnerInput;
 use crate::apply::KINDS;
@@ -21,9 +21,21 @@ const RBAC: &str = "rbac.authorization.k8s.io";
 /// How often Kubernetes replaces a pod that was killed or has lost the API server.
 const RETRIES: u32 = 6;
 
+/// An object of this size is near the limit of a client-side apply.
+const LARGE_BYTES: usize = 200 << 10;
+
+/// What the runner and its kubectl need for an upgrade, in MiB: a base, and so many for each MiB of manifests.
+const BASE_MEMORY: usize = 256;
+const MEMORY_FACTOR: usize = 100;
+
 /// Returns the name of all objects of the runner. Under Flux, that of the Job goes on with its id.
 pub fn name(platform: &str) -> String {
     format!("{platform}-{RUNNER}")
+}
+
+/// Returns the name of one of several ConfigMaps, or of its file.
+pub fn numbered(name: &str, number: u16) -> String {
+    if number == 1 { name.to_owned() } else { format!("{name}-{number}") }
 }
 
 /// Returns the objects in apply order. There are none without `gitops.runner`.
@@ -31,39 +43,39 @@ pub(crate) fn objects(platform: &Platform, side: &Side, templates: &Templates) -
     let Some(runner) = &platform.runner else { return Ok(Vec::new()) };
     let (input, rendered) = RunnerInput::of(runner.tool, side, templates)?;
     let name = name(&platform.name);
-    let mut content = input.fields();
-    let id = format!("{:.10x}", Sha256::digest(content.to_string()));
-    content["data"]["id"] = id.clone().into();
+    let (rendered, (id, config_maps)) = (rendered.objects(), input.fields());
     let binding = json!({
         "roleRef": { "apiGroup": RBAC, "kind": "Role", "name": name },
         "subjects": [{ "kind": "ServiceAccount", "name": name, "namespace": platform.namespace }],
     });
     let rbac = format!("{RBAC}/v1");
-    let all = [
-        ("v1", "ServiceAccount", json!({ "automountServiceAccountToken": false })),
-        ("v1", "ConfigMap", content),
-        (&rbac, "Role", json!({ "rules": rules(&rendered) })),
-        (&rbac, "RoleBinding", binding),
-        ("batch/v1", "Job", job(runner, &platform.name, &id)),
+    let account = ("v1", "ServiceAccount", 1, json!({ "automountServiceAccountToken": false }));
+    let config_maps = (1..).zip(config_maps).map(|(number, fields)| ("v1", "ConfigMap", number, fields));
+    let others = [
+        (rbac.as_str(), "Role", 1, json!({ "rules": rules(rendered) })),
+        (&rbac, "RoleBinding", 1, binding),
+        ("batch/v1", "Job", 1, job(runner, &platform.name, &id, rendered)),
     ];
-    let object = |(api_version, kind, fields): (&str, &str, Value)| {
+    let object = |(api_version, kind, number, fields): (&str, &str, u16, Value)| {
+        // The Role names the Secret of each user.
+        let is_large = kind == "ConfigMap" || fields.to_string().len() > LARGE_BYTES;
         // Kubernetes runs no Job twice. Argo CD makes a hook again for each sync.
         let is_numbered = kind == "Job" && runner.tool == SyncTool::Flux;
         let metadata = json!({
-            "name": if is_numbered { format!("{name}-{id}") } else { name.clone() },
+            "name": if is_numbered { format!("{name}-{id}") } else { numbered(&name, number) },
             "namespace": platform.namespace,
             "labels": runner.labels,
-            "annotations": annotations(runner, kind),
+            "annotations": annotations(runner, kind, is_large),
         });
         let mut value = json!({ "apiVersion": api_version, "kind": kind, "metadata": metadata });
         json_patch::merge(&mut value, &fields);
         kube_verdict::drop_nulls(&mut value);
-        Object { template: format!("{RUNNER}/{}.yaml", kind.to_lowercase()), value }
+        Object { template: format!("{RUNNER}/{}.yaml", numbered(&kind.to_lowercase(), number)), value }
     };
-    Ok(all.map(object).into())
+    Ok([account].into_iter().chain(config_maps).chain(others).map(object).collect())
 }
 
-fn annotations(runner: &ResolvedRunner, kind: &str) -> Value {
+fn annotations(runner: &ResolvedRunner, kind: &str, is_large: bool) -> Value {
     let mut annotations = json!(runner.annotations);
     match runner.tool {
         SyncTool::Argocd => {
@@ -71,7 +83,7 @@ fn annotations(runner: &ResolvedRunner, kind: &str) -> Value {
             annotations["argocd.argoproj.io/hook-delete-policy"] = "BeforeHookCreation".into();
             // The Job starts when its rights and its values are there.
             annotations["argocd.argoproj.io/sync-wave"] = if kind == "Job" { "0" } else { "-1" }.into();
-            if kind == "ConfigMap" {
+            if is_large {
                 // A client-side apply copies it into an annotation of at most 256 KiB.
                 annotations["argocd.argoproj.io/sync-options"] = "ServerSideApply=true".into();
             }
@@ -82,10 +94,14 @@ fn annotations(runner: &ResolvedRunner, kind: &str) -> Value {
 }
 
 /// The Job does not expire: it keeps its log, and Flux would make it again.
-fn job(runner: &ResolvedRunner, platform: &str, id: &str) -> Value {
+fn job(runner: &ResolvedRunner, platform: &str, id: &str, rendered: &[Object]) -> Value {
     // Argo CD looks at no other commit while a hook runs, and tries again by itself. Flux does neither.
-    let timeout = if runner.tool == SyncTool::Argocd { "10m" } else { "30m" };
+    let usual = if runner.tool == SyncTool::Argocd { "10m" } else { "30m" };
+    let timeout = runner.timeout.map_or(usual.to_owned(), |seconds| format!("{seconds}s"));
     let mut pod = runner.pod.clone();
+    if !runner.has_own_resources {
+        raise_memory(&mut pod["spec"]["containers"][0]["resources"], rendered);
+    }
     pod["spec"]["serviceAccountName"] = name(platform).into();
     pod["spec"]["containers"][0]["args"] =
         json!(["apply", "--yes", "--timeout", timeout, "--runner", platform, "--runner-id", id]);
@@ -100,6 +116,18 @@ fn job(runner: &ResolvedRunner, platform: &str, id: &str) -> Value {
         "podFailurePolicy": { "rules": rules },
         "template": pod,
     } })
+}
+
+/// Raises the request and the limit to what a plan for these objects needs. It rounds, so that few commits change them.
+fn raise_memory(resources: &mut Value, rendered: &[Object]) {
+    let bytes: usize = rendered.iter().map(|object| object.value.to_string().len()).sum();
+    let needed = format!("{}Mi", (BASE_MEMORY + ((bytes * MEMORY_FACTOR) >> 20)).next_multiple_of(BASE_MEMORY));
+    for pointer in ["/requests/memory", "/limits/memory"] {
+        let is_less = |memory: &&mut Value| memory.as_str().and_then(Quantity::parse) < Quantity::parse(&needed);
+        if let Some(memory) = resources.pointer_mut(pointer).filter(is_less) {
+            *memory = needed.as_str().into();
+        }
+    }
 }
 
 /// Returns the rights that any plan for these objects needs, also one that removes a kind.

@@ -1,10 +1,12 @@
 //! The values that a platform runs with, for commands that have no values file.
 
-use super::read_record;
-use super::record::Progress;
-use super::revisions::{NEEDS_FILES, numbered, side_of};
+use super::parts::Parts;
+use super::record::{Progress, Record};
+use super::record_map;
+use super::revisions::{NEEDS_FILES, load, numbered, side_of};
 use super::running::Provisioned;
 use crate::apply::look::inventory::{carried, values_of};
+use crate::apply::look::list_of;
 use crate::apply::{Error, Result};
 use crate::cluster::{Kubectl, Query};
 use crate::manifest::Object;
@@ -27,10 +29,11 @@ pub(crate) fn live_values(
     request: &Request,
 ) -> Result<LiveValues> {
     let query = Query::new(Some(namespace), &["configmap"]).label(PLATFORM_LABEL, Some(platform));
-    let config_maps = kubectl.list(&query)?.complete()?;
+    let parts = &Parts::new(kubectl, namespace, platform);
+    let record = record_map(kubectl, namespace, platform)?.map(|map| Record::of(&map, platform, parts)).transpose()?;
+    let config_maps = list_of(record.as_ref().map_or(0, |record| record.objects.len()), kubectl, &query)?.complete()?;
     let carried = carried(&config_maps);
-    let record =
-        read_record(kubectl, namespace, platform)?.filter(|record| record.is_current(carried)).unwrap_or_default();
+    let record = record.filter(|record| record.is_current(carried)).unwrap_or_default();
     if let Some(side) = record.values.as_ref().and_then(|saved| saved.open()) {
         // The digests do not cover provisioning.
         let is_provisioned = |own: &[Object]| Provisioned::of(values_of(own)) == Provisioned::of(&config_maps);
@@ -49,9 +52,15 @@ pub(crate) fn live_values(
     let unknown = |reason: &str| Error::Stopped(format!("the values of {platform} are not known, because {reason}"));
     let carried = carried.ok_or_else(|| unknown("there is no such platform, or an older cpgen has rendered it"))?;
     let tree = carried::open(carried, &Side::default().tree).map_err(|reason| unknown(&reason))?;
-    let note = "INCOMPLETE: `cpgen apply -f` has not applied this platform last, so these values come from its manifests. \
-                They lack topics, users, connectors, schemas, teams, queries, `extra` and whatever looks like a password";
-    Ok(LiveValues { side: Side { tree, ..Side::default() }, note: Some(note.to_owned()) })
+    let cause = match record.has_lost_values {
+        true => "a ConfigMap with the stored values is missing or broken",
+        false => "`cpgen apply -f` has not applied this platform last",
+    };
+    let note = format!(
+        "INCOMPLETE: {cause}, so these values come from its manifests. They lack topics, users, connectors, schemas, teams, \
+         queries, `extra` and whatever looks like a password"
+    );
+    Ok(LiveValues { side: Side { tree, ..Side::default() }, note: Some(note) })
 }
 
 pub(crate) fn revision_values(
@@ -61,7 +70,8 @@ pub(crate) fn revision_values(
     number: u64,
 ) -> Result<LiveValues> {
     let revisions = history::read(kubectl, namespace, platform)?;
-    let revision = numbered(&revisions, number)?;
+    let revision = &mut numbered(&revisions, number)?.clone();
+    load(revision, &Parts::new(kubectl, namespace, platform))?;
     let found = "another program applied this revision, and cpgen found it in the cluster; if cpgen had no record of its values, \
                  the topics, users, connectors and schemas are taken from the next revision";
     let note = revision.needs_files.then_some(NEEDS_FILES).or((revision.result == Outcome::Found).then_some(found));

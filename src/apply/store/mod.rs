@@ -1,20 +1,24 @@
-//! What cpgen keeps in a cluster: the lock ([`lease`]), the [`record`] and the [`revisions`]. [`running`] finds the values that
-//! run in these and in the manifests, and [`live`] prints them.
+//! What cpgen keeps in a cluster: the lock ([`lease`]), the [`record`], the [`revisions`], and the [`parts`] of large values.
+//! [`running`] finds the values that run in these and in the manifests, and [`live`] prints them.
 //!
 //! Callers see a whole [`Record`] or none. Only this module knows in which objects it is.
 
 pub mod lease;
 pub mod live;
 pub mod packing;
+pub mod parts;
 pub mod record;
 pub mod revisions;
 pub mod running;
 
 use std::collections::BTreeSet;
 
+use serde_json::Value;
+
 use super::Result;
+use super::look::Connection;
 use super::session::Session;
-use crate::cluster::{ApplyMode, Kubectl, ObjectRef};
+use crate::cluster::{ApplyMode, Cascade, Kubectl, ObjectRef};
 use crate::observe::history::{self, Revision};
 use record::Record;
 
@@ -31,10 +35,9 @@ pub struct Store<'a> {
     record: Option<Record>,
 }
 
-fn read_record(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Option<Record>> {
+fn record_map(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Option<Value>> {
     let name = Record::reference(platform);
-    let found = kubectl.get(namespace, std::slice::from_ref(&name))?.into_iter().find(|one| ObjectRef::of(one) == name);
-    found.map(|config_map| Record::of(&config_map, platform)).transpose()
+    Ok(kubectl.get(namespace, std::slice::from_ref(&name))?.into_iter().find(|one| ObjectRef::of(one) == name))
 }
 
 impl<'a> Store<'a> {
@@ -43,17 +46,39 @@ impl<'a> Store<'a> {
     }
 
     pub fn read(&mut self, with_revisions: bool) -> Result<Stored> {
-        let cluster = &self.session.cluster;
-        self.record = read_record(cluster.kubectl, &cluster.namespace, &cluster.platform)?;
-        let revisions = with_revisions.then(|| history::read(cluster.kubectl, &cluster.namespace, &cluster.platform));
-        Ok(Stored { record: self.record.clone(), revisions: revisions.transpose()?.unwrap_or_default() })
+        let Session { cluster: Connection { kubectl, namespace, platform, .. }, parts, .. } = self.session;
+        let config_map = record_map(*kubectl, namespace, platform)?;
+        self.record = config_map.map(|config_map| Record::of(&config_map, platform, parts)).transpose()?;
+        let mut revisions = if with_revisions { history::read(*kubectl, namespace, platform)? } else { Vec::new() };
+        revisions.iter_mut().try_for_each(|revision| revisions::load(revision, parts))?;
+        Ok(Stored { record: self.record.clone(), revisions })
     }
 
     pub fn save(&mut self, record: Record) -> Result<()> {
+        let Session { cluster, parts, .. } = self.session;
         self.session.hold()?;
-        let cluster = &self.session.cluster;
-        let config_map = self.record.insert(record).config_map(&cluster.platform);
+        let config_map = self.record.insert(record).config_map(&cluster.platform, parts)?;
+        // The parts have taken time.
+        self.session.hold()?;
         Ok(cluster.kubectl.apply(&cluster.namespace, &[&config_map], &ApplyMode::bookkeeping())?)
+    }
+
+    /// Deletes the parts that neither the record nor a revision names. If that fails, the next run does it.
+    pub fn tidy(&self) {
+        if let Some(Err(error)) = self.session.parts.are_used().then(|| self.delete_unused_parts()) {
+            self.session.console.say(format!("note: ConfigMaps with earlier values may be left: {}", error.line()));
+        }
+    }
+
+    fn delete_unused_parts(&self) -> Result<()> {
+        let Session { cluster: Connection { kubectl, namespace, platform, .. }, parts, .. } = self.session;
+        let of_record =
+            record_map(*kubectl, namespace, platform)?.map_or(Some(Vec::new()), |map| Record::spreads(&map));
+        let Some(mut used) = of_record else { return Ok(()) };
+        used.extend(history::read(*kubectl, namespace, platform)?.into_iter().filter_map(|revision| revision.spread));
+        let unused = parts.unused(&used)?;
+        self.session.confirm_lock()?;
+        Ok(kubectl.delete_seen(namespace, &Vec::from_iter(&unused), Cascade::Background)?)
     }
 
     /// Adds objects to the record in the cluster, without what this run has decided and not yet begun. Without a record, the next

@@ -1,6 +1,7 @@
 //! What `cpgen apply` remembers in the cluster: the ConfigMap `NAME-apply`.
 //!
 //! All versions of cpgen read format 1. Each ignores the fields that it does not know, so a new field needs a default.
+//! Format 2 is only for a record that would not fit. It names the [`Parts`] that have its values.
 
 use std::collections::BTreeSet;
 
@@ -9,13 +10,24 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use super::packing::{MOST_PACKED, pack, unpack};
+use super::parts::Parts;
 use crate::apply::{Error, Result};
 use crate::cluster::ObjectRef;
 use crate::manifest::json::text;
-use crate::observe::record::{LABEL, name, written};
+use crate::observe::record::{LABEL, Spread, name, written};
 use crate::plan::Saved;
 
 const FORMAT: &str = "1";
+const SPREAD_FORMAT: &str = "2";
+
+/// Format 2.
+#[derive(Deserialize, Serialize)]
+struct SpreadRecord {
+    /// It has no values.
+    record: Record,
+    /// The running values, and those at the start and at the end of the plan.
+    values: [Option<Spread>; 3],
+}
 
 #[derive(Clone, Default, Deserialize, Serialize)]
 #[serde(default, rename_all = "camelCase")]
@@ -35,6 +47,9 @@ pub struct Record {
     /// When it was written, by the clock of the API server.
     #[serde(skip)]
     pub written: String,
+    /// True if a part of its values is missing or broken.
+    #[serde(skip)]
+    pub has_lost_values: bool,
 }
 
 #[derive(Clone, Default, Deserialize, Serialize)]
@@ -85,50 +100,83 @@ impl Record {
         ObjectRef::new("", "ConfigMap", &name(platform))
     }
 
-    pub fn of(config_map: &Value, platform: &str) -> Result<Record> {
+    pub fn of(config_map: &Value, platform: &str, parts: &Parts) -> Result<Record> {
         let name = name(platform);
         if config_map["metadata"]["labels"][LABEL] != platform {
             return Err(Error::Stopped(format!(
                 "ConfigMap {name} is not from cpgen, which needs this name for its record"
             )));
         }
-        if text(config_map, "/data/format") != FORMAT {
-            return Err(Error::Stopped(format!("a newer cpgen has written ConfigMap {name}; use that version")));
-        }
-        let mut record: Record = unpack(text(config_map, "/binaryData/record")).ok_or_else(|| {
+        let packed = text(config_map, "/binaryData/record");
+        let stored = match text(config_map, "/data/format") {
+            FORMAT => unpack(packed).map(|record| SpreadRecord { record, values: Default::default() }),
+            SPREAD_FORMAT => unpack(packed),
+            _ => return Err(Error::Stopped(format!("a newer cpgen has written ConfigMap {name}; use that version"))),
+        };
+        let SpreadRecord { mut record, values } = stored.ok_or_else(|| {
             Error::Stopped(format!("ConfigMap {name} is broken; delete it, and run the same command"))
         })?;
+        let mut has_lost_values = false;
+        for (slot, spread) in record.slots().zip(values) {
+            if let Some(spread) = spread {
+                *slot = parts.read(&spread)?;
+                has_lost_values |= slot.is_none();
+            }
+        }
         if let Some(progress) = &mut record.progress {
             progress.has_undo.get_or_insert(progress.command.starts_with("cpgen apply "));
         }
-        Ok(Record { written: written(config_map).to_owned(), ..record })
+        Ok(Record { written: written(config_map).to_owned(), has_lost_values, ..record })
     }
 
-    pub fn config_map(&self, platform: &str) -> Value {
-        let mut packed = pack(self);
-        // Without its values, the next run plans from those that the manifests carry.
-        for keeps_origin in [true, false] {
-            if packed.len() > MOST_PACKED {
-                let smaller = |progress: Progress| Progress {
-                    origin: progress.origin.filter(|_| keeps_origin),
-                    target: None,
-                    ..progress
-                };
-                let (values, progress) = (self.values.clone().filter(|_| keeps_origin), self.progress.clone());
-                packed = pack(&Record { values, progress: progress.map(smaller), ..self.clone() });
+    /// Returns the values that the ConfigMap of a record names. `None` if this version of cpgen cannot tell.
+    pub fn spreads(config_map: &Value) -> Option<Vec<Spread>> {
+        match text(config_map, "/data/format") {
+            FORMAT => Some(Vec::new()),
+            SPREAD_FORMAT => {
+                let stored: SpreadRecord = unpack(text(config_map, "/binaryData/record"))?;
+                Some(stored.values.into_iter().flatten().collect())
             }
+            _ => None,
         }
+    }
+
+    /// Iterates over the places for values, in the order of [`SpreadRecord::values`].
+    fn slots(&mut self) -> impl Iterator<Item = &mut Option<Saved>> {
+        let of_plan = self.progress.iter_mut().flat_map(|progress| [&mut progress.origin, &mut progress.target]);
+        [&mut self.values].into_iter().chain(of_plan)
+    }
+
+    /// Returns the format and the packed record. If that does not fit, it first writes the values to parts.
+    fn packed(&self, parts: &Parts) -> Result<(&'static str, String)> {
+        let mut record = self.clone();
+        let own: Vec<Option<Saved>> = record.slots().map(Option::take).collect();
+        let sum = |size: &dyn Fn(&Saved) -> usize| own.iter().flatten().map(size).sum::<usize>();
+        let may_fit = sum(&Saved::bytes) <= MOST_PACKED || sum(&|values| parts.packed(values).len()) <= MOST_PACKED;
+        if let Some(whole) = may_fit.then(|| pack(self)).filter(|whole| whole.len() <= MOST_PACKED) {
+            return Ok((FORMAT, whole));
+        }
+        let mut values: [Option<Spread>; 3] = Default::default();
+        for (spread, own) in values.iter_mut().zip(own) {
+            *spread = own.map(|own| parts.write(&own)).transpose()?;
+        }
+        Ok((SPREAD_FORMAT, pack(&SpreadRecord { record, values })))
+    }
+
+    /// Returns the ConfigMap, once the cluster has all parts that it names.
+    pub fn config_map(&self, platform: &str, parts: &Parts) -> Result<Value> {
+        let (format, packed) = self.packed(parts)?;
         let stage = self.unfinished().map_or("", |progress| &progress.folder);
         let resume = self.unfinished().map(Progress::resume).unwrap_or_default();
         let rolls_back = self.unfinished().filter(|progress| matches!(progress.state, State::RollingBack(_)));
         let forward = rolls_back.map_or("", |progress| &progress.command);
-        json!({
+        Ok(json!({
             "apiVersion": "v1",
             "kind": "ConfigMap",
             "metadata": { "name": name(platform), "labels": { LABEL: platform } },
-            "data": { "format": FORMAT, "stage": stage, "resume": resume, "forward": forward },
+            "data": { "format": format, "stage": stage, "resume": resume, "forward": forward },
             "binaryData": { "record": packed },
-        })
+        }))
     }
 
     /// Returns the progress of a plan that has been begun and has not ended.

@@ -5,21 +5,20 @@
 //! - A point of no return is passed only after it has been written.
 //! - No other failure of the history stops a run, because the run may be a repair.
 
-use std::collections::BTreeSet;
-
 use kube_verdict::verdict::Exceptions;
+use rayon::prelude::*;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::packing::{MOST_PACKED, pack, unpack};
-use crate::apply::look::inventory::values_of;
+use super::packing::{MOST_PACKED, unpack};
+use super::parts::Parts;
 use crate::apply::session::Session;
 use crate::apply::{Error, Result};
+use crate::change::keys::{KeyEdit, key_edits};
 use crate::change::risks::unplannable;
 use crate::cluster::{self, ApplyMode, Cascade};
 use crate::manifest::{Object, is_carried_values};
 use crate::observe::history::{self, Outcome, Revision};
-use crate::passwords;
 use crate::plan::format::Rollback;
 use crate::plan::{self, Request, Saved, Side};
 
@@ -28,16 +27,20 @@ const MOST_CHANGES: usize = 50;
 
 pub fn digest(objects: &[Object]) -> String {
     let mut hash = Sha256::new();
-    let mut texts: Vec<String> =
-        values_of(objects).filter(|object| !is_carried_values(object)).map(Value::to_string).collect();
+    let compared = objects.par_iter().map(|object| &object.value).filter(|object| !is_carried_values(object));
+    let mut texts: Vec<Vec<u8>> = compared.map(|object| serde_json::to_vec(object).unwrap_or_default()).collect();
     // A folder and a render have their objects in different orders.
     texts.sort();
     texts.iter().for_each(|text| hash.update(text));
     format!("{:.16x}", hash.finalize())
 }
 
-fn values_of_revision(revision: &Revision) -> Option<Saved> {
-    unpack(&revision.values)
+/// Reads the values of a revision if they are in parts. If one of these is lost, it has none.
+pub fn load(revision: &mut Revision, parts: &Parts) -> Result<()> {
+    if let Some(spread) = &revision.spread {
+        revision.values = parts.read_packed(spread)?.unwrap_or_default();
+    }
+    Ok(())
 }
 
 pub const NEEDS_FILES: &str = "these values alone do not render what was applied, because that run used --templates, --exceptions, \
@@ -53,7 +56,7 @@ pub fn numbered(revisions: &[Revision], number: u64) -> Result<&Revision> {
 }
 
 pub fn side_of(revision: &Revision) -> Result<Side> {
-    values_of_revision(revision).and_then(|saved| saved.open()).ok_or_else(|| {
+    unpack(&revision.values).and_then(|saved: Saved| saved.open()).ok_or_else(|| {
         let number = revision.number;
         Error::Stopped(format!(
             "revision {number} has no values that this cpgen can read; apply the values files of that revision instead"
@@ -70,37 +73,15 @@ pub fn points_between(old: &Side, new: &Side, request: &Request) -> Option<Vec<S
     Some(stages.iter().filter(is_final).map(|stage| stage.name().to_owned()).collect())
 }
 
-/// Adds a line for each key that differs.
-fn compare(path: &str, [old, new]: [&Value; 2], secrets: &BTreeSet<&str>, changes: &mut Vec<String>) {
-    let shown = |value: &Value| {
-        let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-        let is_short = !value.is_object() && !value.is_array() && text.len() <= 30;
-        Some(text).filter(|text| is_short && !secrets.contains(text.as_str()))
-    };
-    match (old, new) {
-        _ if old == new => {}
-        (Value::Object(old), Value::Object(new)) => {
-            for key in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
-                let values = [old, new].map(|map| map.get(key).unwrap_or(&Value::Null));
-                compare(&if path.is_empty() { key.clone() } else { format!("{path}.{key}") }, values, secrets, changes);
-            }
-        }
-        (Value::Null, _) => {
-            changes.push(format!("+{path}{}", shown(new).map(|new| format!(": {new}")).unwrap_or_default()))
-        }
-        (_, Value::Null) => changes.push(format!("-{path}")),
-        _ => changes.push(match shown(old).zip(shown(new)) {
-            Some((old, new)) => format!("{path}: {old} -> {new}"),
-            None => path.to_owned(),
-        }),
-    }
-}
-
 fn changes(old: &Side, new: &Side) -> Vec<String> {
-    let mut changes = Vec::new();
-    let secrets =
-        [old, new].into_iter().flat_map(|side| passwords::places(&side.tree)).map(|secret| secret.text).collect();
-    compare("", [&old.tree.to_json(), &new.tree.to_json()], &secrets, &mut changes);
+    let line = |edit| match edit {
+        KeyEdit::Added(key, Some(value)) => format!("+{key}: {value}"),
+        KeyEdit::Added(key, None) => format!("+{key}"),
+        KeyEdit::Removed(key) => format!("-{key}"),
+        KeyEdit::Changed(key, Some((old, new))) => format!("{key}: {old} -> {new}"),
+        KeyEdit::Changed(key, None) => key,
+    };
+    let mut changes: Vec<String> = key_edits(&old.tree, &new.tree, &[]).into_iter().map(line).collect();
     let is_edited = |key: &String, text: &str| old.files.get(key).is_some_and(|before| before.text != text);
     changes
         .extend(new.files.iter().filter(|(key, file)| is_edited(key, &file.text)).map(|(_, file)| file.name.clone()));
@@ -178,17 +159,22 @@ impl<'a> History<'a> {
     fn next_revision(&self, is_installation: bool) -> cluster::Result<Option<Revision>> {
         let (Some(span), cluster) = (&self.span, &self.session.cluster) else { return Ok(None) };
         let mut revisions = history::read(cluster.kubectl, &cluster.namespace, &cluster.platform)?;
-        if let Some(found) = self.found_revision(revisions.last(), span) {
-            self.try_to_store(&found);
-            revisions.push(found);
+        if revisions.iter().any(|revision| revision.spread.is_some()) {
+            self.session.parts.note_use();
         }
         let (objects, values) = span.end;
         let digest = digest(objects);
+        if let Some(found) = self.found_revision(revisions.last(), span, &digest)? {
+            self.try_to_store(&found);
+            revisions.push(found);
+        }
         if let Some(latest) = revisions.last().filter(|latest| latest.digest == digest) {
             let result = if latest.is_reached() { latest.result } else { Outcome::Unfinished };
-            return Ok(Some(Revision { result, ..latest.clone() }));
+            // cpgen 0.3 has dropped large values, and somebody may have deleted a part.
+            let lacking = if self.values(Some(latest))?.is_none() { values } else { None };
+            return self.with_values(Revision { result, ..latest.clone() }, lacking).map(Some);
         }
-        let mut next = self.revision_after(revisions.last(), values, objects);
+        let mut next = self.revision_after(revisions.last(), values, digest)?;
         if is_installation {
             next.changes = vec!["installed".to_owned()];
         }
@@ -199,53 +185,73 @@ impl<'a> History<'a> {
         Ok(Some(next))
     }
 
-    /// Returns the start of a route as a revision, unless the history has it.
-    fn found_revision(&self, latest: Option<&Revision>, span: &Span) -> Option<Revision> {
-        let (objects, Some(start)) = span.start.filter(|(objects, _)| !objects.is_empty())? else { return None };
-        let start_digest = digest(objects);
+    fn values(&self, revision: Option<&Revision>) -> cluster::Result<Option<Saved>> {
+        match revision {
+            Some(Revision { spread: Some(spread), .. }) => self.session.parts.read(spread),
+            _ => Ok(revision.and_then(|revision| unpack(&revision.values))),
+        }
+    }
+
+    /// Gives a revision these values. If they are too large for it, it writes their parts.
+    fn with_values(&self, revision: Revision, values: Option<&Saved>) -> cluster::Result<Revision> {
+        let (Some(values), parts) = (values, &self.session.parts) else { return Ok(revision) };
+        let packed = parts.packed(values);
+        let spread = (packed.len() > MOST_PACKED).then(|| parts.write(values)).transpose()?;
+        Ok(Revision { values: packed, spread, ..revision })
+    }
+
+    /// Returns the start of a route as a revision, unless the history has it. `end` is the digest of its end.
+    fn found_revision(&self, latest: Option<&Revision>, span: &Span, end: &str) -> cluster::Result<Option<Revision>> {
+        let Some((objects, Some(start))) = span.start.filter(|(objects, _)| !objects.is_empty()) else {
+            return Ok(None);
+        };
+        let (digest, before) = (|| digest(objects), self.values(latest)?);
         let is_known = match latest {
-            Some(latest) => {
-                !latest.is_reached()
-                    || latest.digest == start_digest
-                    || values_of_revision(latest).as_ref() == Some(start)
-            }
-            None => start_digest == digest(span.end.0),
+            Some(latest) => !latest.is_reached() || before.as_ref() == Some(start) || latest.digest == digest(),
+            None => digest() == end,
         };
         if is_known {
-            return None;
+            return Ok(None);
         }
-        let sides = latest.and_then(|latest| values_of_revision(latest)?.open()).zip(start.open());
+        let sides = before.and_then(|before| before.open()).zip(start.open());
         let passed = sides.map(|(old, new)| points_between(&old, &new, self.session.rendering));
-        Some(Revision {
+        Ok(Some(Revision {
             result: Outcome::Found,
             may_have_passed: passed == Some(None),
             passed: passed.flatten().unwrap_or_default(),
-            ..self.revision_after(latest, Some(start), objects)
-        })
+            ..self.revision_after(latest, Some(start), digest())?
+        }))
     }
 
-    fn revision_after(&self, latest: Option<&Revision>, values: Option<&Saved>, objects: &[Object]) -> Revision {
-        let (old, new) = (latest.and_then(|latest| values_of_revision(latest)?.open()), values.and_then(Saved::open));
+    /// `manifests` is the digest of what these values have rendered.
+    fn revision_after(
+        &self,
+        latest: Option<&Revision>,
+        values: Option<&Saved>,
+        manifests: String,
+    ) -> cluster::Result<Revision> {
+        let new = values.and_then(Saved::open);
+        let changes = match (self.values(latest)?.and_then(|old| old.open()), &new) {
+            (Some(old), Some(new)) => changes(&old, new),
+            (None, Some(_)) => vec!["the values before are not known".to_owned()],
+            (_, None) => vec!["rendered manifests without values".to_owned()],
+        };
         let plain = Request {
             templates: &Default::default(),
             exceptions: &Exceptions::new(env!("CARGO_PKG_NAME")),
             ..*self.session.rendering
         };
         let renders_alone =
-            |side: &Side| plan::render(side, &plain).is_ok_and(|own| digest(own.objects()) == digest(objects));
-        Revision {
+            |side: Side| plan::State::plain(side, &plain).is_ok_and(|own| digest(own.objects()) == manifests);
+        let revision = Revision {
             number: latest.map_or(1, |latest| latest.number + 1),
             version: env!("CARGO_PKG_VERSION").to_owned(),
-            changes: match (&old, &new) {
-                (Some(old), Some(new)) => changes(old, new),
-                (None, Some(_)) => vec!["the values before are not known".to_owned()],
-                (_, None) => vec!["rendered manifests without values".to_owned()],
-            },
-            digest: digest(objects),
-            needs_files: new.is_some_and(|side| !renders_alone(&side)),
-            values: values.map(pack).filter(|packed| packed.len() <= MOST_PACKED).unwrap_or_default(),
+            changes,
+            needs_files: new.is_some_and(|side| !renders_alone(side)),
+            digest: manifests,
             ..Revision::default()
-        }
+        };
+        self.with_values(revision, values)
     }
 
     fn store(&self, revision: &Revision) -> cluster::Result<()> {

@@ -21,11 +21,12 @@ use crate::apply::look::inventory::{Inventory, Ownership, differences, is_node_s
 use crate::change::accept::Acceptances;
 use crate::change::risks::RiskName;
 use crate::change::{SECTIONS, is_state_file, needs_stages};
+use crate::check::Checked;
 use crate::cluster::ObjectRef;
 use crate::manifest::{Object, size_stamp};
 use crate::observe::record::written;
 use crate::pipeline::carried;
-use crate::plan::{self, Request, Side, stage_of};
+use crate::plan::{self, Request, Side, State, stage_of};
 
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -37,8 +38,7 @@ pub enum Source {
 
 /// Values that the cluster runs with.
 pub struct Running {
-    pub side: Side,
-    pub objects: Vec<Object>,
+    pub state: Arc<State>,
     pub source: Source,
     /// When the source was written. It may be empty.
     pub written: String,
@@ -47,7 +47,7 @@ pub struct Running {
     /// True if an overlay or a person has given the nodes other numbers, versions or disks.
     pub has_other_nodes: bool,
     /// The StatefulSets that the last sync has not reached, and all that this sync should have applied.
-    pub unsynced: Option<(Vec<ObjectRef>, Vec<Object>)>,
+    pub unsynced: Option<(Vec<ObjectRef>, Checked)>,
 }
 
 /// Where the values may be.
@@ -77,43 +77,42 @@ impl Sources<'_> {
         Ok(candidates)
     }
 
-    fn render(&self, side: &Side) -> Result<Vec<Object>, String> {
-        Ok(plan::render(side, self.rendering).map_err(unrenderable)?.objects().to_vec())
+    fn render(&self, side: Side) -> Result<Arc<State>, String> {
+        State::plain(side, self.rendering).map_err(unrenderable)
     }
 
     fn of_record(&self) -> Option<Running> {
         let Sources { snapshot, record, ownership, .. } = self;
-        let side = record.values.as_ref()?.open()?;
-        let objects = self.render(&side).ok()?;
+        let running = Running::new(self.render(record.values.as_ref()?.open()?).ok()?, Source::Record, &record.written);
+        let objects = running.objects();
         let is_exact = record.unfinished().is_some()
-            || Inventory::new(snapshot, ownership, &objects).differences(&objects).is_empty();
-        let running = Running::new(side, objects, Source::Record, &record.written);
+            || Inventory::new(snapshot, ownership, objects).differences(objects).is_empty();
         if is_exact {
             return Some(running);
         }
         // Another version renders other scripts. What else can differ unnoticed, the manifests know better if they carry values.
-        let has_same_entries = || Provisioned::of(values_of(&running.objects)) == Provisioned::of(&snapshot.objects);
+        let has_same_entries = || Provisioned::of(values_of(running.objects())) == Provisioned::of(&snapshot.objects);
         let is_plausible = record.version != VERSION && (snapshot.carried().is_none() || has_same_entries());
         is_plausible.then(|| self.compared(running)).filter(|running| !running.has_other_nodes)
     }
 
     fn of_manifests(&self, new: &Side) -> Result<Running, String> {
-        let side = carried_side(self.snapshot, new)?;
-        let (objects, time) = (self.render(&side)?, self.snapshot.carried().map_or("", written));
+        let state = self.render(carried_side(self.snapshot, new)?)?;
+        let (side, time) = (&state.side, self.snapshot.carried().map_or("", written));
         // An older cpgen has not marked its StatefulSets, and its runner has let a sync skip the stages only for this key.
         let may_have_skipped = Acceptances::new(None, &side.tree).has_key_for(&RiskName::UNSTAGED);
         let unsynced = |own: &Value| {
             let live = self.snapshot.find(&ObjectRef::of(own)).filter(|_| own["kind"] == "StatefulSet")?;
             size_stamp(live).map_or(may_have_skipped, |stamp| Some(stamp) != size_stamp(own)).then_some(live)
         };
-        let sets: Vec<&Value> = values_of(&objects).filter_map(unsynced).collect();
+        let sets: Vec<&Value> = values_of(state.objects()).filter_map(unsynced).collect();
         if sets.is_empty() {
-            return Ok(self.compared(Running::new(side, objects, Source::Manifests, time)));
+            return Ok(self.compared(Running::new(state, Source::Manifests, time)));
         }
-        let corrected = plan::with_sizes_of(&side, &sets, self.rendering).map_err(unrenderable)?;
-        let rendered = self.render(&corrected).map_err(|_| OTHER_NODES)?;
-        let running = self.compared(Running::new(corrected, rendered, Source::Manifests, time));
-        let unsynced = Some((sets.into_iter().map(ObjectRef::of).collect(), objects));
+        let corrected = plan::with_sizes_of(side, &sets, self.rendering).map_err(unrenderable)?;
+        let rendered = self.render(corrected).map_err(|_| OTHER_NODES)?;
+        let running = self.compared(Running::new(rendered, Source::Manifests, time));
+        let unsynced = Some((sets.into_iter().map(ObjectRef::of).collect(), state.checked.clone()));
         if running.has_other_nodes { Err(OTHER_NODES.to_owned()) } else { Ok(Running { unsynced, ..running }) }
     }
 
@@ -121,8 +120,8 @@ impl Sources<'_> {
     fn compared(&self, running: Running) -> Running {
         // Jobs expire, so that an absent one says nothing.
         let lasting: Vec<Object> =
-            running.objects.iter().filter(|object| stage_of(object).is_none()).cloned().collect();
-        let transition = Inventory::new(self.snapshot, self.ownership, &lasting).compare(&running.objects, &lasting);
+            running.objects().iter().filter(|object| stage_of(object).is_none()).cloned().collect();
+        let transition = Inventory::new(self.snapshot, self.ownership, &lasting).compare(running.objects(), &lasting);
         let has_other_size = transition.diff.outcomes.iter().any(|outcome| {
             let replicas =
                 [&outcome.old, &outcome.new].map(|set| set.as_ref().map(|set| &set.stored["spec"]["replicas"]));
@@ -142,9 +141,13 @@ impl Sources<'_> {
 pub const OTHER_NODES: &str = "the running nodes differ from the values in the applied manifests";
 
 impl Running {
-    fn new(side: Side, objects: Vec<Object>, source: Source, written: &str) -> Running {
+    fn new(state: Arc<State>, source: Source, written: &str) -> Running {
         let written = written.to_owned();
-        Running { side, objects, source, written, has_drifted: false, has_other_nodes: false, unsynced: None }
+        Running { state, source, written, has_drifted: false, has_other_nodes: false, unsynced: None }
+    }
+
+    pub fn objects(&self) -> &[Object] {
+        self.state.objects()
     }
 }
 

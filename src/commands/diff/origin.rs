@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::sync::Arc;
 
-use kube_verdict::source::{Findings, Place};
+use kube_verdict::source::Place;
 use serde_json::Value;
 
-use crate::cli::Input;
-use crate::commands::input::side_of;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::pipeline::carried;
 use crate::plan::Side;
@@ -35,7 +34,7 @@ impl fmt::Display for PlatformId {
 
 pub enum Rendered {
     /// A values file.
-    Values(Box<(Tree, Input)>),
+    Values(Arc<Side>),
     /// The ConfigMap among the manifests. It lacks topics, users and what may be secret.
     Carried(Value),
 }
@@ -44,13 +43,25 @@ pub type Origins = BTreeMap<PlatformId, Rendered>;
 
 impl Rendered {
     /// Returns the complete values, if this version of cpgen can read them.
-    pub fn open(&self) -> Option<Side> {
+    pub fn open(&self) -> Option<Arc<Side>> {
+        self.open_beside(&Tree::empty_map(Place::of_default()))
+    }
+
+    /// Like [`Rendered::open`]. What the manifests withhold is as in `other`.
+    fn open_beside(&self, other: &Tree) -> Option<Arc<Side>> {
         match self {
-            Rendered::Values(file) => side_of(file.0.clone(), &file.1, &mut Findings::default()).ok(),
+            Rendered::Values(side) => Some(side.clone()),
             Rendered::Carried(config_map) => {
-                let tree = carried::open(config_map, &Tree::empty_map(Place::of_default())).ok()?;
-                Some(Side { tree, ..Side::default() })
+                Some(Arc::new(Side { tree: carried::open(config_map, other).ok()?, ..Side::default() }))
             }
+        }
+    }
+
+    /// Returns values in which nothing differs from `other` only because it is withheld.
+    pub fn comparable_to(&self, other: &Rendered) -> Option<Arc<Side>> {
+        match other {
+            Rendered::Values(side) => self.open_beside(&side.tree),
+            Rendered::Carried(_) => self.open(),
         }
     }
 }

@@ -7,8 +7,9 @@ use kube_verdict::diff::{Diff, Id, Status};
 use kube_verdict::verdict::Exceptions;
 
 use super::origin::{Origins, PlatformId, Rendered};
-use crate::apply::decide::{Change, Stages, review};
+use crate::apply::decide::{Change, Sides, Stages, review};
 use crate::change::accept::{Acceptances, Objection};
+use crate::change::summary;
 use crate::plan::{Request, Side};
 use crate::render::Templates;
 use crate::values::Node;
@@ -16,6 +17,8 @@ use crate::values::Node;
 /// What the report says about one platform, beside its objects.
 pub struct Review {
     pub platform: PlatformId,
+    /// What the author has changed.
+    pub summary: Vec<String>,
     /// `None` if the change can be applied at once.
     pub stages: Option<Stages>,
     pub has_runner: bool,
@@ -67,9 +70,12 @@ impl Reviewer<'_> {
         let acceptances = new.as_ref().map(|new| Acceptances::new(old.as_ref().map(|old| &old.tree), &new.tree));
         let acceptances = &acceptances.unwrap_or_default();
         added_keys.extend(acceptances.added().cloned());
-        let has_runner = is_own && new.as_ref().is_some_and(has_runner);
+        let has_runner = is_own && new.as_deref().is_some_and(has_runner);
+        let both = self.old.get(&platform).zip(self.new.get(&platform));
+        let both = both.and_then(|(old, new)| old.comparable_to(new).zip(new.comparable_to(old)));
+        let summary = summary(diff, both.as_ref().map(|(old, new)| [&old.tree, &new.tree]));
         let change = Change {
-            sides: old.as_ref().zip(new.as_ref()).filter(|_| is_own).map(<[&Side; 2]>::from),
+            sides: old.as_deref().zip(new.as_deref()).filter(|_| is_own).map(|both| Sides::Values(both.into())),
             acceptances,
             is_staged: has_runner,
             minds_unstaged: self.minds_unstaged,
@@ -83,6 +89,7 @@ impl Reviewer<'_> {
         }
         let lines = new.filter(|_| !judged.open.is_empty()).map(|_| acceptances.lines(&judged.open));
         Review {
+            summary,
             stages: judged.stages,
             has_runner,
             is_unstaged: judged.is_unstaged,

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::origin::{Origins, PlatformId, Rendered};
 use crate::cli::{Diff, Input, Side};
-use crate::commands::input::{platform, tree_of, wrong_flag};
+use crate::commands::input::{platform_with_files, tree_of, wrong_flag};
 use crate::commands::{Failure, exceptions, files};
 use crate::manifest::{drop_marks, is_carried_values, is_runner, reloads, without_size_stamp};
 use crate::pipeline::manifests;
@@ -48,6 +48,7 @@ impl SideReader<'_> {
                 None => !path.is_dir() && looks_like_values(&stream),
             };
             if is_values {
+                drop(stream);
                 return self.rendered(&file.path, &source, findings);
             }
             self.written(&source, stream, &mut contents, findings, &mut broken);
@@ -96,7 +97,7 @@ impl SideReader<'_> {
             ..Input::default()
         };
         let tree = tree_of(source, &input, findings);
-        let platform = platform(&tree, &input, &exceptions::read(&[])?, findings)?;
+        let (platform, files) = platform_with_files(&tree, &input, &exceptions::read(&[])?, findings)?;
         let checked = manifests(&platform, &Templates::default(), findings)?;
         let object = |object: &crate::manifest::Object| {
             let origin = Origin { source: Source::new(object.template.clone(), ""), span: None };
@@ -104,7 +105,7 @@ impl SideReader<'_> {
         };
         let objects = checked.objects().iter().map(object).collect();
         let namespace = platform.namespace.unwrap_or_else(|| self.args.namespace.clone());
-        let values = Rendered::Values(Box::new((tree, input)));
+        let values = Rendered::Values(Arc::new(crate::plan::Side { tree, files: Arc::new(files) }));
         Ok(Contents { objects, origins: Origins::from([(PlatformId { namespace, name: platform.name }, values)]) })
     }
 

@@ -94,6 +94,8 @@ pub struct Lag {
     pub enabled: bool,
     /// Write a small message to each broker every second, and read it back. `false`: only measure consumer groups.
     pub probe: bool,
+    /// Report the lag of each partition too. `false`: only that of each topic, which takes fewer series and less memory.
+    pub partitions: bool,
     /// Consumer groups to leave out. A final `*` matches any ending.
     pub ignored_groups: Vec<String>,
     /// CPU and memory.
@@ -107,6 +109,7 @@ impl Default for Lag {
         Lag {
             enabled: false,
             probe: true,
+            partitions: true,
             // People leave these behind when they look into a topic.
             ignored_groups: vec!["console-consumer-*".to_owned()],
             resources: Resources::of("100m", "512Mi"),
@@ -182,6 +185,9 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     let name = format!("{}-program", instance.name);
     add_program(&mut instance, name, true);
     let mut settings = json!({ "ignoredGroups": own.ignored_groups });
+    if !own.partitions {
+        settings["partitions"] = false.into();
+    }
     if own.probe {
         refuse_state(context, "the probe", TOPIC, findings);
         settings["probe"] = json!({ "topic": TOPIC, "replicas": kafka.replication() });

@@ -12,7 +12,7 @@ use crate::observe::metrics::{IS_ACTIVE, Metrics};
 use crate::observe::read::POD;
 use crate::observe::{Fact, Observation, pod};
 
-pub(in crate::observe) const LOG_SIZE: &str = "kafka_log_log_size";
+pub(crate) const LOG_SIZE: &str = "kafka_log_log_size";
 pub(super) const OFFLINE_DISKS: &str = "kafka_log_logmanager_offlinelogdirectorycount";
 const STATE: &str = "kafka_server_kafkaserver_brokerstate";
 const LEADERS: &str = "kafka_server_replicamanager_leadercount";

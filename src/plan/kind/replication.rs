@@ -15,7 +15,7 @@ use kafka_verdict::change::Count;
 use kube_verdict::source::Findings;
 
 use super::{rest, scaling};
-use crate::change::replication::{Shift, Shifts};
+use crate::change::replication::{Shift, Shifts, may_have_shifts};
 use crate::change::risks::MEASURED;
 use crate::model::component::{monitoring, operations};
 use crate::model::task::{Replication, Task, TopicGoal, Transit};
@@ -52,9 +52,11 @@ pub(in crate::plan) fn hold(draft: &mut Draft) -> Result<(), Findings> {
     }
     let ids = |state: &State| state.platform.cluster.brokers().map(|node| node.id).collect::<Vec<_>>();
     let follows_brokers = ids(&now) != ids(&target) && own_replicas(&now).min(own_replicas(&target)) < 3;
-    let old = now.checked.objects().iter().map(|object| object.value.clone());
+    let [old, new] =
+        [&now, &target].map(|state| state.objects().iter().filter(|object| may_have_shifts(&object.value)));
+    let (old, new) = (old.map(|object| object.value.clone()), Vec::from_iter(new.cloned()));
     let namespace = target.platform.namespace.as_deref().unwrap_or("default");
-    let at_once = Transition::new(old, target.checked.objects(), namespace, target.platform.kubernetes_minor);
+    let at_once = Transition::of_objects(old, &new, Vec::new(), namespace, target.platform.kubernetes_minor, false);
     let mut shifts = Shifts::of(&at_once.diff).all;
     shifts.retain(|shift| shift.is_first);
     if follows_brokers || shifts.iter().any(Shift::needs_job) {
@@ -95,7 +97,7 @@ fn goal(draft: &Draft) -> Replication {
 fn step(name: &'static str, title: &'static str, about: &str, goal: Replication, draft: &Draft) -> Step {
     let note = "A Job restores the numbers of the old values. It leaves alone what has a third value.";
     let undo = Step { task: Some(Task::Replicate(goal.reversed())), ..Step::new("restore-replication", "", note) };
-    let back = Back::Edges(Way { note, detour: Some(Box::new((undo, draft.now.side.clone()))), ..Way::default() });
+    let back = Back::Edges(Way { note, detour: Some(Box::new((undo, (*draft.now.side).clone()))), ..Way::default() });
     Step { task: Some(Task::Replicate(goal)), back, ..Step::new(name, title, about) }
 }
 

@@ -18,7 +18,7 @@ pub(in crate::plan) fn stage(draft: &mut Draft) -> Result<(), Findings> {
 
 /// Returns the new values, with the brokers and the metadata version that later stages change.
 pub(super) fn values(now: &State, target: &State) -> Side {
-    let mut next = target.side.clone();
+    let mut next = (*target.side).clone();
     upgrade::hold(now, target, &mut next);
     scaling::hold(now, target, &mut next);
     next

@@ -164,7 +164,7 @@ pub(in crate::plan) fn remove(draft: &mut Draft) -> Result<(), Findings> {
     let step = Step::new("drain", "Drain what leaves", about);
     draft.push(Step { task: Some(Task::Drain(leaving.clone())), back: cancelling(&side), ..step }, side)?;
 
-    let mut next = target.side.clone();
+    let mut next = (*target.side).clone();
     upgrade::hold(&now, &target, &mut next);
     pause_others(&target, &mut next);
     pause_self_balancing(&now, &target, &mut next);

@@ -184,5 +184,5 @@ pub(in crate::plan) fn metadata(draft: &mut Draft) -> Result<(), Findings> {
          then the features, such as the new protocols for consumer groups and transactions. This takes a minute."
     );
     let back = Back::Never("Older versions do not understand the new metadata.");
-    draft.push(Step { back, ..Step::new("metadata", "Raise the metadata version", about) }, target.side.clone())
+    draft.push(Step { back, ..Step::new("metadata", "Raise the metadata version", about) }, (*target.side).clone())
 }

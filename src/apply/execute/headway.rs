@@ -1,0 +1,169 @@
+//! Finds the progress that no status of Kubernetes shows: a node that loads its logs, a broker that catches up, and provisioning.
+//!
+//! Only what has not been seen before counts: a new least of what is left, or a new line. So a pod that crashes and repeats its
+//! work, or one that falls behind as fast as it copies, ends the wait. The first sight of something is no progress.
+
+use std::collections::{HashMap, HashSet};
+use std::time::Duration;
+
+use serde_json::Value;
+
+use super::uid;
+use crate::apply::look::Connection;
+use crate::cluster::{Logs, at_once};
+use crate::observe::health::kafka::LOG_SIZE;
+use crate::observe::rollout::pods_of;
+use crate::observe::{self, Fact, Observation, pod, roll};
+use crate::overview::bytes;
+
+/// Kafka loads its logs in several threads, each with lines of its own.
+const TAIL_LINES: usize = 50;
+
+#[derive(Default)]
+pub struct Headway {
+    /// It grows with each progress.
+    pub steps: u64,
+    gauges: HashMap<String, Gauge>,
+    /// The lines that have counted, by the UID of their pod.
+    lines: HashMap<String, HashSet<String>>,
+}
+
+/// Something that falls to 0.
+struct Gauge {
+    /// The number of things that it covers. With more, it starts again.
+    scope: usize,
+    began: Duration,
+    first: u64,
+    least: u64,
+}
+
+impl Headway {
+    /// Measures the pods of workloads and Jobs. Returns a sentence for each object that has advanced, and `None` for the others.
+    pub fn of_objects(
+        &mut self,
+        cluster: &Connection,
+        objects: &[&Value],
+        pods: &[Value],
+        now: Duration,
+    ) -> Vec<Option<String>> {
+        let is_busy = |pod: &&Value| {
+            let is_starting = roll::is_node(pod) && !pod::is_ready(pod);
+            pod::is_running(pod) && !pod::is_stopping(pod) && (is_starting || is_provisioning(pod))
+        };
+        let of_object =
+            |(number, object)| pods_of(object, pods).into_iter().filter(is_busy).map(move |pod| (number, pod));
+        let busy: Vec<(usize, &Value)> = objects.iter().copied().enumerate().flat_map(of_object).collect();
+        let (kubectl, namespace) = (cluster.kubectl, cluster.namespace.as_str());
+        let logs = at_once(&busy, |(_, pod)| {
+            let (pod, container) = (pod::name(pod), pod::main(pod)["name"].as_str());
+            kubectl.logs(&Logs { namespace, pod, container, tail: Some(TAIL_LINES), ..Logs::default() })
+        });
+        let (mut sentences, mut observation) = (vec![None; objects.len()], None);
+        for ((number, pod), log) in busy.into_iter().zip(logs) {
+            let log = log.unwrap_or_default();
+            let sentence =
+                if is_provisioning(pod) { self.of_provisioning(pod, &log) } else { self.of_loading(pod, &log, now) };
+            let sentence = sentence.or_else(|| {
+                let read = || observe::read(kubectl, namespace, &cluster.platform).ok().flatten();
+                let broker = Some(pod).filter(|pod| pod::component(pod) == "kafka")?;
+                self.of_catching_up(observation.get_or_insert_with(read).as_ref()?, broker, now)
+            });
+            sentences[number] = sentences[number].take().or(sentence);
+        }
+        sentences
+    }
+
+    /// Measures the pod that has replaced `old`. It may be Ready before it is in all its ISRs.
+    pub fn of_successor(
+        &mut self,
+        cluster: &Connection,
+        observation: &Observation,
+        old: &Value,
+        now: Duration,
+    ) -> Option<String> {
+        let new = observation.pods.iter().find(|new| pod::name(new) == pod::name(old) && uid(new) != uid(old))?;
+        if pod::is_ready(new) {
+            return self.of_catching_up(observation, new, now);
+        }
+        self.of_objects(cluster, &[roll::workload_of(observation, new)?], std::slice::from_ref(new), now).pop()?
+    }
+
+    /// A Job prints a line for each change, and one a minute while a copy advances.
+    fn of_provisioning(&mut self, pod: &Value, log: &str) -> Option<String> {
+        let last = log.lines().last();
+        self.is_new(pod, last).then(|| format!("{}: {}", pod::name(pod), last.unwrap_or_default()))
+    }
+
+    /// Reads what Kafka's `LogManager` and `LogLoader` print.
+    fn of_loading(&mut self, pod: &Value, log: &str, now: Duration) -> Option<String> {
+        let name = pod::name(pod);
+        let disks: HashMap<&str, (u64, u64)> = log.lines().filter_map(loaded).collect();
+        let mut sentences = Vec::new();
+        for (disk, (done, total)) in disks {
+            let estimate = self.gauge(format!("{} {disk}", uid(pod)), total.saturating_sub(done), 1, now);
+            sentences.extend(estimate.map(|rest| format!("{name} has loaded {done} of {total} logs in {disk}{rest}")));
+        }
+        // One large log takes long, and has a line for each segment.
+        let segment = log.lines().rev().find_map(|line| Some(line.split_once("Recovering unflushed segment ")?.1));
+        let segment = segment.and_then(|rest| rest.split('"').next());
+        let recovers = self.is_new(pod, segment).then(|| format!("{name} recovers its logs"));
+        sentences.into_iter().min().or(recovers)
+    }
+
+    /// Compares each partition of a broker with its largest replica.
+    fn of_catching_up(&mut self, observation: &Observation, broker: &Value, now: Duration) -> Option<String> {
+        let name = pod::name(broker);
+        let own = observation.readings.get(name)?.known()?.samples(LOG_SIZE);
+        let mut gaps: HashMap<(&str, &str), (f64, f64)> =
+            own.iter().map(|log| ((log.label("topic"), log.label("partition")), (log.value, 0.0))).collect();
+        for log in observation.readings.values().filter_map(Fact::known).flat_map(|reading| reading.samples(LOG_SIZE)) {
+            if let Some((size, gap)) = gaps.get_mut(&(log.label("topic"), log.label("partition"))) {
+                *gap = gap.max(log.value - *size);
+            }
+        }
+        let behind = gaps.values().map(|(_, gap)| gap).sum::<f64>() as u64;
+        // A broker that answers late makes the gap larger, and so does a log that has just been loaded.
+        let scope = gaps.len() + observation.readings.values().filter_map(Fact::known).count();
+        let estimate = self.gauge(format!("{} behind", uid(broker)), behind, scope, now)?;
+        Some(format!("{name} catches up, and is {} behind{estimate}", bytes(behind)))
+    }
+
+    fn is_new(&mut self, pod: &Value, line: Option<&str>) -> bool {
+        let is_known = self.lines.contains_key(uid(pod));
+        let seen = self.lines.entry(uid(pod).to_owned()).or_default();
+        let is_new = line.is_some_and(|line| seen.insert(line.to_owned())) && is_known;
+        self.steps += u64::from(is_new);
+        is_new
+    }
+
+    /// Notes what is left of something. If that is progress, it returns the end of a sentence with an estimate.
+    pub fn gauge(&mut self, key: String, left: u64, scope: usize, now: Duration) -> Option<String> {
+        let start = || Gauge { scope, began: now, first: left, least: left };
+        let gauge = self.gauges.entry(key).or_insert_with(start);
+        if scope > gauge.scope {
+            *gauge = start();
+        }
+        if scope < gauge.scope || left >= gauge.least {
+            return None;
+        }
+        gauge.least = left;
+        self.steps += 1;
+        let seconds = (now - gauge.began).as_secs_f64() * left as f64 / (gauge.first - left) as f64;
+        Some(match (seconds / 60.0).ceil() as u64 {
+            0 => String::new(),
+            minutes @ ..100 => format!(", about {minutes} min left"),
+            minutes => format!(", about {} h {} min left", minutes / 60, minutes % 60),
+        })
+    }
+}
+
+fn is_provisioning(pod: &Value) -> bool {
+    pod::component(pod) == "provisioning" && pod::creator(pod).0 == "Job"
+}
+
+/// Reads the end of a line such as `Completed load of Log(...) in 3ms (12/40 completed in /var/lib/kafka/data)`.
+fn loaded(line: &str) -> Option<(&str, (u64, u64))> {
+    let (before, after) = line.rsplit_once(" completed in ")?;
+    let (done, total) = before.rsplit_once('(')?.1.split_once('/')?;
+    Some((after.split_once(')')?.0, (done.parse().ok()?, total.parse().ok()?)))
+}
