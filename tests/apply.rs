@@ -15,6 +15,7 @@ mod pruning;
 mod restarts;
 mod runner;
 mod second_day;
+mod size;
 
 use std::os::unix::fs::PermissionsExt;
 

@@ -5,6 +5,7 @@ use kube_verdict::source::is_hidden;
 use serde_json::Value;
 
 use crate::support::binary::{Folder, Run, SMALL};
+use crate::support::company::Company;
 use crate::support::report::formats;
 
 const CONFIG: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: settings }\ndata:\n  a: \"1\"\n  file: |\n    one\n    two\n    three\n";
@@ -353,4 +354,36 @@ fn entries_are_compared_by_name_wherever_they_are_stored() {
         run.stdout
     );
     assert!(run.stdout.contains("partitions: 3 -> 6") && run.stdout.lines().count() < 30, "{}", run.stdout);
+}
+
+#[test]
+fn a_small_change_of_a_large_platform_reads_small() {
+    let folder = Folder::new();
+    let company = Company { brokers: 3, teams: 5, topics: 8, users: 2, connectors: 1, schemas: 1 };
+    company.write(&folder.0);
+    let run = folder.run(&["diff", "old.yaml", "changed.yaml"]);
+    assert!(
+        run.stdout.starts_with("What changes in streaming/events:\n  topic `team4.new` is added\n\nchanged ConfigMap"),
+        "{}",
+        run.stdout
+    );
+    assert!(run.stdout.lines().count() < 25, "{}", run.stdout);
+    assert_eq!(run.stderr.matches("warning[missing-plugin]").count(), 1, "{}", run.stderr);
+    assert!(run.stderr.contains("note: the same in 9 more places: "), "{}", run.stderr);
+    let comment = folder.run(&["diff", "old.yaml", "upgraded.yaml", "-o", "markdown"]).stdout;
+    let lines = Vec::from_iter(comment.lines().skip(2).take(4));
+    assert_eq!(
+        lines[2..],
+        ["- `platform.version` changes from 8.2.0 to 8.3.0", "- topic `team4.new` is added"],
+        "{comment}"
+    );
+    assert!(!folder.run(&["diff", "old.yaml", "changed.yaml", "-o", "json"]).stdout.contains("What changes"));
+}
+
+#[test]
+fn the_summary_shows_no_secret() {
+    let values = |password: &str| format!("kafka: {{ config: {{ ssl.key.password: {password} }} }}\n");
+    let folder = Folder::with(&[("old.yaml", &values("first-secret")), ("new.yaml", &values("second-secret"))]);
+    let report = folder.run(&["diff", "old.yaml", "new.yaml"]).stdout;
+    assert_eq!(report.lines().nth(1), Some("  `kafka.config.ssl.key.password` changes"), "{report}");
 }

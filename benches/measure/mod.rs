@@ -1,7 +1,7 @@
 //! Measures whole processes in turn: run time and peak memory.
 #![allow(dead_code)]
 
-mod peak;
+pub mod peak;
 
 use std::path::Path;
 use std::process::Command;

@@ -83,7 +83,7 @@ impl Site {
             self.world.remove(&job, Cascade::Background);
         }
         self.apply(&own);
-        let arguments = own[4]["spec"]["template"]["spec"]["containers"][0]["args"].as_array().unwrap();
+        let arguments = own[own.len() - 1]["spec"]["template"]["spec"]["containers"][0]["args"].as_array().unwrap();
         assert_eq!(arguments[..2], ["apply", "--yes"]);
         Vec::from_iter(arguments[2..].iter().map(|word| text(word, ""))).join(" ")
     }
@@ -499,4 +499,20 @@ fn flux_gets_a_folder_of_its_own_and_apply_leaves_the_runner_alone() {
         assert!(!said.contains("runner"), "{said}");
         assert_eq!(site.world.objects.values().filter(|object| is_runner(object)).count(), 5);
     }
+}
+
+#[test]
+fn large_values_reach_the_runner_in_several_config_maps() {
+    let mut site = Site::new("flux");
+    let own =
+        json!({ "gitops": { "runner": { "timeoutSeconds": 7200, "resources": { "limits": { "memory": "64Mi" } } } } });
+    site.amend("large", "upgrade", &merged(&super::size::bulk(), &own));
+    let line = site.start("large");
+    assert!(line.contains("--timeout 7200s"), "{line}");
+    let job = site.world.of_kind("Job").find(|job| is_runner(job)).unwrap();
+    assert_eq!(job["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"]["memory"], "64Mi");
+    let mut mixed = site.world.clone();
+    mixed.edit("configmap/orders-runner-2", |map| map["data"]["id"] = "later".into());
+    site.lab.ends(&mut mixed, &line, 1, &["orders-runner-2 is gone or belongs to another commit"]);
+    site.syncs("large", &["new-brokers", "complete"]);
 }

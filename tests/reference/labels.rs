@@ -46,6 +46,7 @@ const LABELS: &[Entry] = &[
         "The platform. They lack `cpgen.dev/platform`, so that they are not pruned.",
     ],
     ["cpgen.dev/history", "the ConfigMaps of [`cpgen history`](../day-two.md#roll-back)", "The same."],
+    ["cpgen.dev/stored", "the ConfigMaps with [large values](limits.md#large-platforms)", "The same."],
     [
         "cpgen.dev/backup",
         "the VolumeSnapshots of a [backup](../recovery.md#back-up-the-pvcs)",

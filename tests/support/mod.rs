@@ -2,6 +2,7 @@
 
 pub mod binary;
 pub mod chart;
+pub mod company;
 pub mod corridor;
 pub mod instance;
 pub mod judging;

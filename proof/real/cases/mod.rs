@@ -9,6 +9,7 @@ mod approval;
 mod backup;
 mod bitnami;
 mod booting;
+mod company;
 mod confluent;
 mod connecting;
 mod documented;
@@ -133,6 +134,7 @@ pub const CASES: &[&[Case]] = &[
     helm::CASES,
     scheduling::CASES,
     applying::CASES,
+    company::CASES,
     booting::CASES,
     watching::CASES,
     alerting::CASES,

@@ -5,7 +5,7 @@
 use cpgen::cluster::ObjectRef;
 use serde_json::{Value, json};
 
-use super::{World, checksum, label, text};
+use super::{SlowStart, World, checksum, label, text};
 
 const STAGE: &str = "cpgen.dev/stage";
 const REVISION: &str = "controller-revision-hash";
@@ -45,8 +45,8 @@ impl World {
         let (names, before): (Vec<ObjectRef>, _) =
             (self.objects.keys().filter(is_active).cloned().collect(), self.versions);
         for name in names {
-            let mut object = self.objects[&name].clone();
-            object["status"] = match &*name.kind {
+            let object = self.objects[&name].clone();
+            let status = match &*name.kind {
                 "statefulset" => self.roll(&object),
                 "job" => self.work(&object),
                 _ => {
@@ -54,6 +54,8 @@ impl World {
                     json!({ "replicas": count, "updatedReplicas": count, "availableReplicas": count, "readyReplicas": count })
                 }
             };
+            let mut object = self.objects[&name].clone();
+            object["status"] = status;
             object["status"]["observedGeneration"] = object["metadata"]["generation"].clone();
             self.store(object);
         }
@@ -192,6 +194,16 @@ impl World {
                 }
                 self.store(set);
             }
+        }
+        if self.slow_steps(&[SlowStart::Provisioning]).is_some() {
+            if steps == 0 {
+                let pod = self.pod(job, name(job));
+                let mut job = job.clone();
+                job["spec"]["selector"] = json!({ "matchLabels": pod["metadata"]["labels"] });
+                self.store(pod);
+                self.store(job);
+            }
+            return json!({ "active": 1, "steps": 1 });
         }
         if steps < 2 || stage != "backup" && !self.is_kafka_up() {
             return json!({ "active": 1, "steps": 2.min(steps + 1) });

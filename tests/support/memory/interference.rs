@@ -60,7 +60,7 @@ pub(super) struct Witness {
 }
 
 fn is_bookkeeping(name: &ObjectRef) -> bool {
-    name.name.ends_with("-apply") || name.name.contains("-revision-")
+    name.name.ends_with("-apply") || name.name.contains("-revision-") || name.name.contains("-stored-")
 }
 
 impl Moment {

@@ -19,7 +19,18 @@ pub struct Kafka {
     pub slow: Option<&'static str>,
     /// Topics with one partition: the name, the pods with a replica, and `min.insync.replicas`.
     pub topics: &'static [(&'static str, &'static [&'static str], usize)],
+    /// What the next pod of `orders-kafka-2` or of provisioning does, its steps that are left, and where it stalls.
+    pub slow_start: Option<(SlowStart, u64, u64)>,
 }
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum SlowStart {
+    Loading,
+    CatchingUp,
+    Provisioning,
+}
+
+const SLOW_BROKER: &str = "orders-kafka-2";
 
 impl Kafka {
     /// Returns the MBeans of the partitions that a broker has. The first replica leads.
@@ -78,6 +89,9 @@ impl World {
         if is_broker(pod) && kafka.stopped.last().is_some_and(|last| last == name(pod)) {
             kafka.behind.insert(name(pod).to_owned(), 12);
         }
+        if name(pod) == SLOW_BROKER && self.slow_steps(&[SlowStart::Loading, SlowStart::CatchingUp]).is_some() {
+            pod["status"]["conditions"][0]["status"] = "False".into();
+        }
     }
 
     /// Follows the deletion of a pod by cpgen.
@@ -91,7 +105,37 @@ impl World {
         kafka.stopped.push(name(pod).to_owned());
     }
 
+    /// Returns the steps that a slow pod of this kind still needs.
+    pub(super) fn slow_steps(&self, kinds: &[SlowStart]) -> Option<u64> {
+        let (kind, steps, _) = self.kafka.as_ref()?.slow_start?;
+        kinds.contains(&kind).then_some(steps).filter(|steps| *steps > 0)
+    }
+
+    pub(super) fn slow_log(&self) -> Option<String> {
+        let loading = |left| {
+            format!("INFO Completed load of Log(dir=/data/a-0) in 3ms ({}/1000 completed in /data)\n", 1000 - left)
+        };
+        let provisioning =
+            || self.slow_steps(&[SlowStart::Provisioning]).map(|left| format!("topic t{left}: created\n"));
+        self.slow_steps(&[SlowStart::Loading]).map(loading).or_else(provisioning)
+    }
+
+    /// Lets a slow pod take a step. No watch reports that.
+    fn work_slowly(&mut self) {
+        let is_slow = |pod: &&Value| !is_ready(pod) || label(pod, "app.kubernetes.io/name") == "provisioning";
+        let Some(mut pod) = self.of_kind("Pod").find(is_slow).cloned() else { return };
+        let Some((_, steps, stalls_at)) = self.kafka.as_mut().and_then(|kafka| kafka.slow_start.as_mut()) else {
+            return;
+        };
+        *steps -= u64::from(*steps > *stalls_at);
+        if *steps == 0 {
+            pod["status"]["conditions"][0]["status"] = "True".into();
+            self.store(pod);
+        }
+    }
+
     pub(super) fn replicate(&mut self) {
+        self.work_slowly();
         let Some(Kafka { behind, slow, .. }) = &mut self.kafka else { return };
         for (_, steps) in behind.iter_mut().filter(|(pod, _)| Some(pod.as_str()) != *slow) {
             *steps -= 1;
@@ -126,6 +170,10 @@ impl World {
                 ],
                 _ => Vec::new(),
             };
+            if let (Some(left), ["jolokia", pod, "b", ..]) = (self.slow_steps(&[SlowStart::CatchingUp]), &words[..]) {
+                let size = if *pod == SLOW_BROKER { 1000 - left as usize } else { 1000 };
+                beans.push(("log:type=Log,name=Size,topic=a,partition=0", size << 20));
+            }
             let level = self.metadata_level.unwrap_or_default() as usize;
             beans.push(("server:type=MetadataLoader,name=CurrentMetadataVersion", level));
             let values: Value =

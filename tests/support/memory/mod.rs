@@ -18,7 +18,8 @@ use serde_json::Value;
 
 #[allow(unused_imports, reason = "the proofs share this module, and do not interfere")]
 pub use interference::{Event, Moment};
-pub use kafka::Kafka;
+#[allow(unused_imports, reason = "the proofs have no slow pods")]
+pub use kafka::{Kafka, SlowStart};
 pub use server::Manager;
 
 pub const NAMESPACE: &str = "streaming";
@@ -57,6 +58,8 @@ pub struct World {
     pub is_budget_spent: bool,
     /// These Secrets do not exist.
     pub missing_secrets: &'static [&'static str],
+    /// The objects that runs have applied, whether or not that has changed them.
+    pub sent: BTreeSet<String>,
     /// The writes at which runs have ended with [`End::AtNewWrite`].
     known_writes: BTreeSet<String>,
 }

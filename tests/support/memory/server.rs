@@ -239,7 +239,7 @@ impl Kubectl for Memory {
         let has_label = |object: &Value, (key, wanted): &(String, Option<String>)| {
             wanted.as_ref().map_or(!label(object, key).is_empty(), |wanted| label(object, key) == wanted)
         };
-        let is_history = query.labels.iter().any(|(key, _)| key == "cpgen.dev/history");
+        let is_history = query.labels.iter().any(|(key, _)| key == "cpgen.dev/history" || key == "cpgen.dev/stored");
         self.call(if is_history { Moment::Bookkeeping } else { Moment::Read }, |state| {
             let refused = query.kinds.iter().filter_map(|kind| Some((kind.clone(), state.allow(kind).err()?)));
             let mut listing = Listing { objects: Vec::new(), unread: refused.collect() };
@@ -298,6 +298,10 @@ impl Kubectl for Memory {
                     Err(refusal) => result = Err(refusal),
                 }
             }
+            state
+                .world
+                .sent
+                .extend(objects.iter().filter(|_| !mode.is_dry_run).map(|one| ObjectRef::of(one).to_string()));
             state.applies += usize::from(!mode.is_dry_run);
             state.is_dead |= state.end == End::AfterApplies(state.applies);
             let stored = objects.iter().filter_map(|manifest| state.world.objects.get(&ObjectRef::of(manifest)));
@@ -369,7 +373,7 @@ impl Kubectl for Memory {
     }
 
     fn logs(&self, _: &Logs) -> Result<String> {
-        self.read("pods/log", |state| Ok(state.world.log.to_owned()))
+        self.read("pods/log", |state| Ok(state.world.slow_log().unwrap_or_else(|| state.world.log.to_owned())))
     }
 
     fn exec(&self, request: &Exec) -> Result<String> {

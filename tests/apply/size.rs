@@ -1,0 +1,116 @@
+//! Large platforms: values in several ConfigMaps, an apply of only what differs, and waits that see slow progress.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use super::histories::Dice;
+use super::lab::Lab;
+use crate::support::memory::{End, Kafka, Manager, SlowStart, World, label, text};
+
+/// Returns values that no compression lets fit into one ConfigMap.
+pub fn bulk() -> Value {
+    let mut dice = Dice(7);
+    let mut noise = || String::from_iter((0..700_000).map(|_| char::from(b'a' + dice.below(26) as u8)));
+    json!({ "extra": { "a": noise(), "b": noise(), "c": noise() } })
+}
+
+fn parts(world: &World) -> BTreeSet<String> {
+    let own = world.of_kind("ConfigMap").filter(|map| label(map, "cpgen.dev/stored") == "orders");
+    own.map(|map| text(map, "/metadata/name").to_owned()).collect()
+}
+
+fn format(world: &World) -> &str {
+    text(world.get("configmap/orders-apply").unwrap(), "/data/format")
+}
+
+fn large() -> Lab {
+    let (old, mut new) = (bulk(), bulk());
+    new["kafka"]["env"] = json!({ "A": "b" });
+    Lab::new(&[("small", json!({})), ("old", old), ("new", new)])
+}
+
+#[test]
+fn large_values_are_spread_and_roll_back() {
+    let lab = large();
+    let mut world = lab.installed("small");
+    assert_eq!((format(&world), parts(&world).len()), ("1", 0));
+    lab.ends(&mut world, "-f old.yaml", 0, &["complete"]);
+    assert_eq!((format(&world), parts(&world).len()), ("2", 2));
+    // A kill between the two parts of the new values.
+    assert_eq!(lab.run(&mut world, "-f new.yaml", End::AfterWrites(1)).code, None);
+    assert_eq!(parts(&world).len(), 3);
+    let kept = lab.ends(&mut world.clone(), "-f old.yaml", 0, &["complete"]).deleted;
+    assert_eq!(kept.len(), 1, "the part that nothing names goes");
+    let said = lab.ends(&mut world, "-f new.yaml", 0, &["`kafka.env.A` is set to b"]).said;
+    assert!(!said.contains("note:") && !said.contains("warning:"), "{said}");
+    lab.ends(&mut world, "rollback", 0, &["rolling back to revision 2"]);
+    lab.assert_complete(&world, "old", "after the rollback");
+
+    let mut damaged = world.clone();
+    damaged.objects.retain(|name, _| !name.name.contains("-stored-") || name.name.ends_with("-1"));
+    lab.ends(&mut damaged, "-f old.yaml", 0, &["orders-stored-* is missing or broken", "complete"]);
+    assert!(!lab.ends(&mut damaged, "-f old.yaml", 0, &["complete"]).said.contains("missing"));
+
+    lab.ends(&mut world, "uninstall", 0, &["complete"]);
+    assert_eq!(parts(&world).len(), 0);
+}
+
+#[test]
+fn an_apply_sends_only_what_differs_and_repairs_drift() {
+    let lab =
+        Lab::new(&[("old", json!({ "topics": { "a": {} } })), ("new", json!({ "topics": { "a": {}, "b": {} } }))]);
+    for flag in ["", " --server-side"] {
+        let mut world = World::default();
+        lab.ends(&mut world, &format!("-f old.yaml{flag}"), 0, &["complete"]);
+        world.sent.clear();
+        let said = lab.ends(&mut world, "-f new.yaml", 0, &["what changes:\n  topic `b` is added\n"]).said;
+        let mut others = world.sent.iter().filter(|name| name.contains("-kafka") || name.contains("-kraft"));
+        assert_eq!(others.next(), None, "{said}");
+        world.sent.clear();
+        world.edit("configmap/orders-kafka-config", |map| map["data"]["server.properties"] = "edited".into());
+        world
+            .edit("statefulset.apps/orders-kafka", |set| set["metadata"]["annotations"]["cpgen.dev/size"] = "0".into());
+        lab.ends(&mut world, "-f new.yaml", 0, &["complete"]);
+        world.sent.retain(|name| !name.ends_with("-apply") && !name.contains("-revision-"));
+        assert_eq!(Vec::from_iter(&world.sent), ["configmap/orders-kafka-config", "statefulset.apps/orders-kafka"]);
+        lab.assert_complete(&world, "new", "after the repair");
+    }
+}
+
+#[test]
+fn a_field_that_somebody_has_set_first_goes_when_the_values_drop_it() {
+    let lab = Lab::new(&[("old", json!({})), ("new", json!({ "kafka": { "labels": { "team": "a" } } }))]);
+    let mut world = lab.running("old", Manager::ClientSide);
+    world.edit("statefulset.apps/orders-kafka", |set| set["metadata"]["labels"]["team"] = "a".into());
+    for name in ["new", "old"] {
+        lab.ends(&mut world, &format!("-f {name}.yaml"), 0, &["complete"]);
+    }
+    assert_eq!(label(world.get("statefulset.apps/orders-kafka").unwrap(), "team"), "");
+}
+
+#[test]
+fn a_wait_goes_on_while_a_pod_advances_and_ends_when_it_stalls() {
+    let lab = Lab::new(&[
+        ("old", json!({})),
+        ("rolled", json!({ "kafka": { "env": { "A": "b" } } })),
+        ("topic", json!({ "topics": { "a": {} } })),
+    ]);
+    let installed = lab.answering("old");
+    for (line, start, words) in [
+        ("-f rolled.yaml", SlowStart::Loading, "of 1000 logs in /data, about 2 min left"),
+        ("-f rolled.yaml", SlowStart::CatchingUp, "orders-kafka-2 catches up, and is "),
+        ("restart orders-kafka-2", SlowStart::Loading, "orders-kafka-2 has loaded "),
+        ("-f topic.yaml", SlowStart::Provisioning, ": created"),
+    ] {
+        let line = format!("{line} --timeout=1m");
+        let slow = |stalls_at| {
+            let mut world = installed.clone();
+            world.kafka = Some(Kafka { slow_start: Some((start, 200, stalls_at)), ..Kafka::default() });
+            world
+        };
+        assert!(lab.ends(&mut slow(0), &line, 0, &[words, "complete"]).time.as_secs() > 180);
+        let stalled = lab.ends(&mut slow(100), &line, 1, &["no progress for 60 s"]);
+        assert!((150..260).contains(&stalled.time.as_secs()), "{line}: {:?}", stalled.time);
+    }
+}
