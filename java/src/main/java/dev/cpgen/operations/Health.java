@@ -16,8 +16,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 
 /** All brokers serve, all replicas are in sync, and all controllers have the metadata. */
 final class Health implements Check {
-    /** A voter that is no further behind has only missed the latest records. */
-    private static final long TOLERATED_LAG = 100;
+    /** From the table in src/observe/limits.rs. A test compares them. */
+    private static final long CONTROLLER_LAG_RECORDS = 60;
 
     private final Admin admin;
     private final Operation operation;
@@ -60,7 +60,8 @@ final class Health implements Check {
             for (int id : operation.controllers.keySet()) {
                 boolean follows = quorum.voters().stream()
                         .anyMatch(voter -> voter.replicaId() == id
-                                && voter.logEndOffset() >= Math.max(0, quorum.highWatermark() - TOLERATED_LAG));
+                                && voter.logEndOffset()
+                                        >= Math.max(0, quorum.highWatermark() - CONTROLLER_LAG_RECORDS));
                 if (!follows) reasons.add("controller " + id + " is no voter with all metadata");
             }
             if (!operation.listeners.isEmpty() && isDynamic(admin)) reasons.addAll(unpublished(quorum));

@@ -54,7 +54,7 @@ final class Session implements AutoCloseable {
                         client,
                         settings.record,
                         brokers,
-                        mode != Mode.REPORT,
+                        !mode.isReadOnly(),
                         reason -> warnOfNoRecord(settings, reason));
                 Session session = new Session(admin, client, mode, stored.orElse(fallback));
                 if (stored.isPresent()) session.journal.startHeartbeat(settings.record.leaseSeconds);
@@ -75,6 +75,10 @@ final class Session implements AutoCloseable {
         System.out.println("WARNING: there is no record, so only `state: absent` deletes, and every Job repairs drift."
                 + " Allow Create, Read and Write on topic " + settings.record.topic
                 + ", or set provisioning.recordTopic. " + reason);
+    }
+
+    Admin admin() {
+        return admin;
     }
 
     boolean hasRecord() {
@@ -108,7 +112,7 @@ final class Session implements AutoCloseable {
     }
 
     private boolean locked(Callable<Boolean> action) throws Exception {
-        if (mode == Mode.REPORT) {
+        if (mode.isReadOnly()) {
             journal.refresh();
             return action.call();
         }

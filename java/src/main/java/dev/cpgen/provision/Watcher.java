@@ -27,9 +27,9 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * Applies what starts no Job: a revert to values whose Job still exists, and a new password in a Secret. It connects to
- * Kafka only when it starts, when a mounted file changes, and to try again after a failure. A second thread runs
- * {@link Restarts}, because an apply can wait for minutes.
+ * Applies what starts no Job: a revert to values whose Job still exists, and a new password in a Secret. It applies
+ * when it starts, when a mounted file changes, and again after a failure. Further threads run {@link Restarts} and the
+ * {@link Inspector}, because an apply can wait for minutes.
  */
 public final class Watcher {
     private static final long POLL_MILLIS = 2_000;
@@ -57,13 +57,21 @@ public final class Watcher {
             for (Path scope : all) if (Files.isDirectory(scope)) mounts.add(new Mount(scope, folder));
         }
         if (mounts.isEmpty()) throw new Refusal(folder + " has no state. Apply all manifests of the platform again");
-        Thread restarter = new Thread(this::restartConnectors);
-        restarter.setDaemon(true);
-        restarter.start();
+        Inspector inspector = new Inspector(client, ready.toAbsolutePath().getParent());
+        for (Runnable task : List.<Runnable>of(this::restartConnectors, inspector::run)) {
+            Thread thread = new Thread(task);
+            thread.setDaemon(true);
+            thread.start();
+        }
         while (true) {
             Files.deleteIfExists(ready);
-            boolean isApplied = apply(read());
-            if (isApplied) Files.createFile(ready);
+            inspector.follow(List.of());
+            Map<Snapshot, Mount> snapshots = read();
+            boolean isApplied = apply(snapshots);
+            if (isApplied) {
+                inspector.follow(List.copyOf(snapshots.keySet()));
+                Files.createFile(ready);
+            }
             System.out.println(isApplied ? "The values are applied." : "The values are not applied yet.");
             Backoff retry = new Backoff(RETRY_SECONDS);
             while (isUnchanged() && (isApplied || !retry.isLate())) Shutdown.sleep(POLL_MILLIS);

@@ -72,6 +72,12 @@ final class Credentials {
             throw new GeneralSecurityException("old and new pairs do not trust each other; a new CA needs a plan");
     }
 
+    /** Fails if clients that have reached `host` with the old certificate would refuse this one. */
+    void checkKeeps(Credentials old, String host) throws GeneralSecurityException {
+        if (Hosts.covers(old.certificate(), host) && !Hosts.covers(certificate(), host))
+            throw new GeneralSecurityException("it lacks the name " + host + ", which this node advertises");
+    }
+
     private boolean isSignedBy(Credentials other) throws GeneralSecurityException {
         for (X509Certificate authority : Pem.certificates(other.authorities)) {
             for (X509Certificate link : Pem.certificates(chain)) {

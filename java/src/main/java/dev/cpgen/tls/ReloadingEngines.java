@@ -2,6 +2,7 @@ package dev.cpgen.tls;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -67,9 +68,15 @@ public final class ReloadingEngines implements SslEngineFactory {
             // The start script may have read the pair long ago.
             served = new Credentials(
                     text(Credentials.CHAIN), text(Credentials.KEY), Credentials.read(prefix).authorities);
+            // The folder outlives the container.
+            Files.deleteIfExists(refusal());
         } catch (IOException error) {
             throw new KafkaException("cannot read the mounted Secrets", error);
         }
+    }
+
+    private String listener() {
+        return prefix.substring(LISTENER.length(), prefix.length() - 1).toUpperCase(Locale.ROOT);
     }
 
     private String text(String property) {
@@ -82,20 +89,38 @@ public final class ReloadingEngines implements SslEngineFactory {
         try {
             Credentials now = Credentials.read(prefix);
             if (!now.isLike(served)) renew(now);
-            complaint = "";
+            complain("");
         } catch (IOException | GeneralSecurityException | RuntimeException error) {
-            String reason = String.valueOf(error.getMessage());
-            if (!reason.equals(complaint))
-                System.out.println(
-                        "WARNING: " + prefix + "ssl keeps its certificate, because the Secret is unusable: " + reason);
-            complaint = reason;
+            complain(String.valueOf(error.getMessage()));
         }
         return engines;
+    }
+
+    /** Says why the Secret is not used, in the log and in a file for `cpgen status`. An empty reason takes that back. */
+    private void complain(String reason) {
+        if (reason.isEmpty() && complaint.isEmpty()) return;
+        if (!reason.isEmpty() && !reason.equals(complaint))
+            System.out.println(
+                    "WARNING: " + prefix + "ssl keeps its certificate, because the Secret is unusable: " + reason);
+        complaint = reason;
+        try {
+            // It is written each time, because one that is older than the Secret does not count.
+            if (reason.isEmpty()) Files.deleteIfExists(refusal());
+            else Files.writeString(refusal(), prefix + "\t" + reason.replace('\n', ' ') + "\n");
+        } catch (IOException error) {
+            // The log has it.
+        }
+    }
+
+    private Path refusal() {
+        return Path.of(System.getProperty("java.io.tmpdir"), "cpgen-certificate-refused-v1." + prefix + "txt");
     }
 
     private void renew(Credentials now) throws GeneralSecurityException {
         boolean isIdentity = !prefix.startsWith(LISTENER) || !"none".equals(configs.get("ssl.client.auth"));
         now.checkRenews(served, isIdentity);
+        if (prefix.startsWith(LISTENER))
+            for (String host : Hosts.advertised(configs, listener())) now.checkKeeps(served, host);
         Map<String, Object> next = new HashMap<>(configs);
         next.put(Credentials.CHAIN, new Password(now.chain));
         next.put(Credentials.KEY, new Password(Pem.text(Pem.key(now.key, now.certificate()))));
@@ -119,8 +144,7 @@ public final class ReloadingEngines implements SslEngineFactory {
     private synchronized void publish() {
         if (isPublished || prefix == null || !prefix.startsWith(LISTENER)) return;
         isPublished = true;
-        String listener =
-                prefix.substring(LISTENER.length(), prefix.length() - 1).toUpperCase(Locale.ROOT);
+        String listener = listener();
         try {
             MBeanServer server = ManagementFactory.getPlatformMBeanServer();
             ObjectName name = new ObjectName("kafka.server:type=CertificateMetrics,name=NotAfter,listener=" + listener);

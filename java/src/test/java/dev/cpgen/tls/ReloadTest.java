@@ -76,8 +76,7 @@ class ReloadTest {
         assertEquals(Pem.certificates(read(name + ".crt")).get(0), served);
     }
 
-    @Test
-    void aListenerTakesARenewalAndNothingElse() throws Exception {
+    private Map<String, Object> configs() throws Exception {
         Map<String, Object> configs = new HashMap<>(new ConfigDef()
                 .withClientSslSupport()
                 .parse(Map.of(
@@ -92,8 +91,43 @@ class ReloadTest {
                         Credentials.TRUST,
                         mounted("ca.crt", Credentials.TRUST).toString())));
         configs.put("ssl.client.auth", "required");
+        return configs;
+    }
+
+    @Test
+    void aListenerKeepsItsCertificateIfTheNewOneDropsAnAdvertisedName() throws Exception {
+        String issued = "-CA ca.crt -CAkey ca.key -addext subjectAltName=";
+        openssl("first", "/CN=node", issued + "'DNS:*.brokers.test,IP:fd00::1,DNS:spare.test'");
+        openssl("nameless", "/CN=node", issued + "'DNS:kafka.example.com,DNS:*.test,IP:fd00::1'");
+        openssl("addressless", "/CN=node", issued + "DNS:A.brokers.test");
+        openssl("second", "/CN=node", issued + "DNS:A.brokers.test,IP:fd00:0::1");
+        mount("first", "first", "ca");
+        Map<String, Object> configs = configs();
+        configs.put("advertised.listeners", "OTHER://spare.test:1, QUORUM://a.brokers.test:9090");
+        configs.put("controller.listener.names", List.of("QUORUM"));
+        configs.put("controller.quorum.voters", List.of("1@spare.test:9090", "10@[fd00::1]:9090"));
+        configs.put("node.id", 10);
+        Path refusal = Path.of(System.getProperty("java.io.tmpdir"), "cpgen-certificate-refused-v1." + PREFIX + "txt");
         try (ReloadingEngines engines = new ReloadingEngines(Duration.ZERO)) {
             engines.configure(configs);
+            for (var dropped : Map.of("nameless", "a.brokers.test", "addressless", "fd00::1")
+                    .entrySet()) {
+                mount(dropped.getKey(), dropped.getKey(), "ca");
+                assertHolds("first", engines.keystore());
+                assertEquals(
+                        PREFIX + "\tit lacks the name " + dropped.getValue() + ", which this node advertises\n",
+                        Files.readString(refusal));
+            }
+            mount("second", "second", "ca");
+            assertHolds("second", engines.keystore());
+            assertFalse(Files.exists(refusal));
+        }
+    }
+
+    @Test
+    void aListenerTakesARenewalAndNothingElse() throws Exception {
+        try (ReloadingEngines engines = new ReloadingEngines(Duration.ZERO)) {
+            engines.configure(configs());
             for (String broken : List.of(
                     "second first ca",
                     "renamed renamed ca",

@@ -111,8 +111,7 @@ final class Acls {
             String added = text(plan.add);
             String removed = text(plan.remove);
             if (!added.isEmpty())
-                additions.put(
-                        name, new Change<>(Outcome.CHANGED, "ACLs added: " + added, "add ACLs: " + added, plan.add));
+                additions.put(name, Change.admit("ACLs added: " + added, "add ACLs: " + added, plan.add));
             Outcome outcome = goes ? Outcome.DELETED : Outcome.CHANGED;
             if (!removed.isEmpty())
                 removals.put(

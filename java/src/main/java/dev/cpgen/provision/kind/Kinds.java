@@ -29,6 +29,8 @@ public final class Kinds {
                 state.connectors,
                 (writer, report, ledger) -> new Connectors(state, client, writer, report, ledger));
         run.add("schema", state.schemas, (writer, report, ledger) -> new Schemas(state, writer, report));
+        // Comparing statements reads a whole topic, and a statement that has run is never missing.
+        if (run.isInspection()) return;
         run.add(
                 "statement",
                 state.statements,

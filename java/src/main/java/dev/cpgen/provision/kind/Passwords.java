@@ -88,6 +88,10 @@ final class Passwords {
         Map<String, Set<ScramMechanism>> existing = existing();
         remove(absent, existing);
         ledger.forget(absent);
+        Set<String> untried = new TreeSet<>(present);
+        untried.retainAll(existing.keySet());
+        untried.removeAll(new HashSet<>(report.sample(untried)));
+        present.removeAll(untried);
         report.enforce(rotated(present), () -> set(present, existing));
         // A user keeps its old mechanism until it has the new one.
         present.removeIf(name -> report.mayChange(name) && !confirmed.containsKey(name));
@@ -121,7 +125,7 @@ final class Passwords {
                             name,
                             isNew
                                     ? Change.create(", login with " + scram.mechanism, part)
-                                    : new Change<>(Outcome.CHANGED, "new password", "get a new password", part));
+                                    : Change.admit("new password", "get a new password", part));
                 }
                 checksums.put(name, checksum);
                 if (!isOlder && (isRecorded || report.mayChange(name))) times.put(name, seenAt);

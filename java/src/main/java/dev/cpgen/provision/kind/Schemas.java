@@ -89,6 +89,10 @@ final class Schemas implements Kind {
         Set<String> existing = existing();
         Set<String> open = new TreeSet<>(names);
         open.retainAll(declared.keySet());
+        Set<String> registered = new TreeSet<>(open);
+        registered.retainAll(existing);
+        Set<String> sample = report.sample(registered);
+        open.removeIf(name -> existing.contains(name) && !sample.contains(name));
         while (!open.isEmpty()) visit(open.iterator().next(), open, existing);
         Set<String> going = new TreeSet<>(names);
         going.removeIf(name -> !Spec.goes(wanted.get(name)) || !existing.contains(name));

@@ -7,5 +7,11 @@ public enum Mode {
     /** Compares everything, and changes nothing. */
     REPORT,
     /** Applies what has changed in the values or in Secrets, and looks at nothing else. */
-    WATCH
+    WATCH,
+    /** Compares the listed entries for `cpgen status`, and changes nothing. It samples those that cost a request each. */
+    INSPECT;
+
+    public boolean isReadOnly() {
+        return this == REPORT || this == INSPECT;
+    }
 }

@@ -1,6 +1,19 @@
 package dev.cpgen.provision.run;
 
-/** The log of a run. */
+import java.util.Set;
+
+/** The log of a run. An inspection needs more than lines, and implements the other methods too. */
 public interface Printer {
     void print(String line);
+
+    /** Takes an entry that is not as listed. With `isMissing`, clients lack the entry, its password or an ACL. */
+    default void differs(String kind, String name, boolean isMissing, String text) {}
+
+    /** Takes an entry that could not be compared. */
+    default void unknown(String kind, String reason) {}
+
+    /** Returns those entries that a run compares, if each costs requests of its own. */
+    default Set<String> sample(String kind, Set<String> names) {
+        return names;
+    }
 }

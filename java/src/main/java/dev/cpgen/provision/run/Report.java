@@ -70,8 +70,14 @@ public final class Report {
     /** Notes a change that was made or only found. Returns false if this run has made the same one before. */
     boolean changed(String name, Change<?> change) {
         reach(name, compared.contains(name) ? Outcome.DRIFTED : change.outcome);
+        if (isDryRun) printer.differs(kind, name, change.isMissed, "it would " + change.planned);
         String would = compared.contains(name) ? ": drift, would " : ": would ";
         return say(name, mayChange(name) ? ": " + change.done : would + change.planned);
+    }
+
+    /** Returns those of the entries that this run compares, if each costs requests of its own. */
+    public Set<String> sample(Set<String> names) {
+        return printer.sample(kind, names);
     }
 
     /** Prints something that the user should know. */
@@ -82,6 +88,7 @@ public final class Report {
     /** Lets the entry wait if the error may pass, and else ends it. */
     public void fail(String name, Exception error) {
         Throwable cause = error instanceof ExecutionException ? error.getCause() : error;
+        printer.unknown(kind, Trouble.advice(cause));
         // The broker that listed the topics may not know a new one yet.
         if (cause instanceof TopicExistsException || Trouble.mayPass(cause)) await(name, Trouble.advice(cause));
         else fail(name, Trouble.advice(cause));
@@ -95,6 +102,7 @@ public final class Report {
 
     /** Ends an entry with a difference that no run may correct. That is a failure, unless it is drift. */
     public void refuse(String name, String reason) {
+        printer.differs(kind, name, false, reason);
         if (compared.contains(name)) {
             note(name, "drift, " + reason);
             reach(name, Outcome.DRIFTED);

@@ -44,7 +44,7 @@ public final class Run {
 
     /** Adds a kind, such as `topic`. */
     public void add(String kind, Map<String, ? extends Spec> listed, Factory factory) {
-        Report report = new Report(kind, listed.keySet(), mode == Mode.REPORT, printer);
+        Report report = new Report(kind, listed.keySet(), mode.isReadOnly(), printer);
         Ledger ledger = ledger(report.section());
         Writer writer = new Writer(report, () -> {
             guard.run();
@@ -53,14 +53,18 @@ public final class Run {
         sections.add(new Section(state.settings, listed, factory.create(writer, report, ledger), ledger, report, mode));
     }
 
+    public boolean isInspection() {
+        return mode == Mode.INSPECT;
+    }
+
     private Ledger ledger(String section) {
-        return new Ledger(journal, section, state.settings.team, mode == Mode.REPORT);
+        return new Ledger(journal, section, state.settings.team, mode.isReadOnly());
     }
 
     /** Works on all open entries. A writer has the lock. Returns true if the run has ended. */
     public boolean round(Snapshot snapshot, boolean isLate) throws Exception {
         guard.run();
-        if (mode != Mode.REPORT && !journal.admit(snapshot)) throw new Aborted(OUTDATED);
+        if (!mode.isReadOnly() && !journal.admit(snapshot)) throw new Aborted(OUTDATED);
         Ledger sweeps = ledger(Journal.SWEEPS);
         boolean isSweep = isSweep(sweeps.get(state.settings.team));
         for (Section section : sections) section.kept.remember();
@@ -71,7 +75,7 @@ public final class Run {
         for (Section section : sections) section.apply();
         if (any(Report::isWorking) || (any(Report::isAnyWaiting) && !isLate)) return false;
         for (Section section : sections) section.report.giveUp();
-        if (mode != Mode.REPORT && isSuccess()) for (Section section : sections) section.narrowKept();
+        if (!mode.isReadOnly() && isSuccess()) for (Section section : sections) section.narrowKept();
         if (mode == Mode.APPLY && state.settings.isTeam()) {
             sweeps.update(Set.of(state.settings.team), (team, entry) -> {
                 // The first values count as swept, so that a retry or a repeat of their Job only reports too.
@@ -85,7 +89,7 @@ public final class Run {
 
     /** True if unlisted names go: never in a team's first run, and without `repair` once for each change of its values. */
     private boolean isSweep(Applied last) {
-        if (!state.settings.deleteUnlisted || !last.owned || mode == Mode.WATCH) return false;
+        if (!state.settings.deleteUnlisted || !last.owned || mode == Mode.WATCH || isInspection()) return false;
         return mode == Mode.REPORT || state.settings.repair || !state.state.equals(last.checksum);
     }
 

@@ -101,7 +101,7 @@ final class Section {
         open.clear();
         Set<String> compared = new HashSet<>();
         Set<String> rotated = mode == Mode.WATCH ? kind.rotated() : Set.of();
-        boolean takesAll = mode == Mode.REPORT || (mode == Mode.APPLY && settings.repair);
+        boolean takesAll = mode.isReadOnly() || (mode == Mode.APPLY && settings.repair);
         for (String name : listed.keySet()) {
             if (finished.contains(name) || report.hasFailed(name)) continue;
             String checksum = kind.checksum(name);

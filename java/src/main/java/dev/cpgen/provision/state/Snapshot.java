@@ -28,6 +28,17 @@ public final class Snapshot {
         return hasAllParts && (index == null || index.has(state));
     }
 
+    /** Returns the team that owns a topic or principal. That of the platform is empty. */
+    public String owner(String name) {
+        if (index == null) return "";
+        String plain = Index.plain(name);
+        return index.scopes.entrySet().stream()
+                .filter(scope -> scope.getValue().owns.stream().anyMatch(plain::startsWith))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse("");
+    }
+
     /** True if the values no longer have this scope. */
     public boolean isRetired() {
         return state.part == 0 && index != null && !index.scopes.containsKey(state.settings.team);
