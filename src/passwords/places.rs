@@ -1,5 +1,7 @@
 //! Finds the secrets in values.
 
+use std::collections::HashMap;
+
 use kube_verdict::source::Place;
 
 use super::{REDACTED, WITHHELD, first_secret, looks_secret};
@@ -21,14 +23,14 @@ impl Secret<'_> {
 
 /// Returns the secrets that the user has set, in the order of the tree.
 pub(crate) fn places(tree: &Tree) -> Vec<Secret<'_>> {
-    let mut search = Search { skips_defaults: true, path: Vec::new(), found: Vec::new() };
+    let mut search = Search { skips_defaults: true, ..Search::default() };
     search.visit("", tree);
     search.found
 }
 
 /// Replaces each secret by [`WITHHELD`]. A list or a variable goes as a whole.
 pub(crate) fn withhold(tree: &mut Tree) {
-    let mut search = Search { skips_defaults: false, path: Vec::new(), found: Vec::new() };
+    let mut search = Search { skips_defaults: false, ..Search::default() };
     search.visit("", tree);
     for path in Vec::from_iter(search.found.into_iter().map(|secret| secret.path)) {
         withhold_at(tree, &path);
@@ -53,15 +55,18 @@ enum Step<'t> {
     Index(usize),
 }
 
+#[derive(Default)]
 struct Search<'t> {
     skips_defaults: bool,
     path: Vec<Step<'t>>,
     found: Vec<Secret<'t>>,
+    /// What [`looks_secret`] has said. Thousands of topics and ACLs have the same settings.
+    verdicts: HashMap<(&'t str, &'t str), bool>,
 }
 
 impl<'t> Search<'t> {
     /// `name` is what the value is called: its key, the name of its variable, or the flag before it.
-    fn visit(&mut self, name: &str, tree: &'t Tree) {
+    fn visit(&mut self, name: &'t str, tree: &'t Tree) {
         match &tree.node {
             Node::Null => {}
             Node::Scalar { .. } if self.skips_defaults && tree.place.is_default() => {}
@@ -94,7 +99,7 @@ impl<'t> Search<'t> {
         }
     }
 
-    fn below(&mut self, step: Step<'t>, name: &str, tree: &'t Tree) {
+    fn below(&mut self, step: Step<'t>, name: &'t str, tree: &'t Tree) {
         self.path.push(step);
         self.visit(name, tree);
         self.path.pop();
@@ -115,12 +120,13 @@ impl<'t> Search<'t> {
         self.path.iter().any(|step| matches!(step, Step::Key(key) if keys.contains(key)))
     }
 
-    fn is_secret(&self, name: &str, text: &str) -> bool {
+    fn is_secret(&mut self, name: &'t str, text: &'t str) -> bool {
+        let has_the_look = *self.verdicts.entry((name, text)).or_insert_with(|| looks_secret(name, text));
         // `-Dssl.keystore.password=...`
         let is_option = || text.split_once('=').is_some_and(|(name, value)| looks_secret(name, value));
         let is_prose = || text.contains(' ') && self.is_below(&["args", "command", "extra", "queries"]);
         is_mask(text)
-            || looks_secret(name, text)
+            || has_the_look
             || is_option()
             || self.is_below(&["stringData"])
             || is_prose() && first_secret(text).is_some()

@@ -101,6 +101,9 @@ pub fn read(sources: &[&Arc<Source>], is_complete: bool) -> (Schema, Findings) {
 
 /// Returns the text with blanks in place of comments.
 fn without_comments(text: &str) -> String {
+    if !text.contains('/') {
+        return text.to_owned();
+    }
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) = rest.find(['"', '/']) {

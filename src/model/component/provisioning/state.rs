@@ -37,7 +37,8 @@ pub fn add(
     for (section, entries) in sections {
         sum.update(section);
         for (name, value) in entries {
-            let line = format!("{}:{value}", json!(name));
+            // `Display` passes each token through a formatter, which takes twice as long.
+            let line = format!("{}:{}", json!(name), serde_json::to_string(value).unwrap_or_default());
             if line.len() > LARGEST {
                 let (size, most) = (line.len() >> 10, LARGEST >> 10);
                 let sentence = format!("this entry has {size} KiB, and a ConfigMap has room for {most}");

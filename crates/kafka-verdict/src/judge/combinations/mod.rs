@@ -14,7 +14,7 @@ use crate::platform::process::{Process, Program};
 use crate::platform::{Platform, Topic};
 use crate::property::of_broker;
 pub use row::{HARM, MISSING};
-use row::{Table, Wrong};
+use row::{Row, Table, Wrong};
 use settings::{Lookup, Settings, find, of_process};
 
 static SERVERS: LazyLock<Table> = LazyLock::new(|| Table::read(include_str!("../../../data/combinations/servers.tsv")));
@@ -40,14 +40,14 @@ pub fn remove_covered(faults: &mut Vec<Fault>) {
     });
 }
 
-fn judge(rows: impl Iterator<Item = &'static str>, settings: &Settings) -> Vec<Wrong> {
+fn judge(rows: impl Iterator<Item = &'static Row>, settings: &Settings) -> Vec<Wrong> {
     rows.filter_map(|one| row::judge(one, settings)).collect()
 }
 
 /// Like [`judge`], for settings that inherit much: a finding must be about one of their own.
-fn judge_own(rows: impl Iterator<Item = &'static str>, settings: &Settings) -> Vec<Wrong> {
+fn judge_own(rows: impl Iterator<Item = &'static Row>, settings: &Settings) -> Vec<Wrong> {
     let has_any = settings.own.keys().any(|name| name.starts_with(settings.prefix));
-    let rows = rows.take_while(|_| has_any).filter(|one| row::names(one).take(2).any(|name| settings.is_own(name)));
+    let rows = rows.take_while(|_| has_any).filter(|one| one.names.iter().take(2).any(|name| settings.is_own(name)));
     let mut found = judge(rows, settings);
     found.retain(|(name, _)| settings.own.contains_key(name));
     found
@@ -112,7 +112,7 @@ pub fn of_topic(topic: &Topic, broker: Option<&Process>) -> Vec<Wrong> {
     judge_own(TOPICS.rows(|_| true), &Settings { own: &topic.config, prefix: "", inherited: &inherited, version })
 }
 
-fn rows_of(connector: &Connector) -> impl Iterator<Item = &'static str> {
+fn rows_of(connector: &Connector) -> impl Iterator<Item = &'static Row> {
     CONNECTORS.rows(|word| match word {
         "Connector" => true,
         "Source" => connector.is_source(),
@@ -123,7 +123,7 @@ fn rows_of(connector: &Connector) -> impl Iterator<Item = &'static str> {
 
 /// Returns the properties that the tables know for a connector.
 pub fn names_of(connector: &Connector) -> impl Iterator<Item = &'static str> {
-    rows_of(connector).flat_map(row::names)
+    rows_of(connector).flat_map(|row| row.names.iter().copied())
 }
 
 /// A connector inherits its converters and the settings of its clients from its worker.

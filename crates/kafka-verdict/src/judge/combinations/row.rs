@@ -14,7 +14,13 @@ pub const HARM: &str = "harmful-value";
 pub type Wrong = (String, Mistake);
 
 /// The headings of a table, each with its rows.
-pub struct Table(Vec<(&'static str, Vec<&'static str>)>);
+pub struct Table(Vec<(&'static str, Vec<Row>)>);
+
+pub struct Row {
+    text: &'static str,
+    /// All properties that it mentions. Each topic asks for them.
+    pub names: Vec<&'static str>,
+}
 
 impl Table {
     pub fn read(text: &'static str) -> Table {
@@ -22,7 +28,7 @@ impl Table {
         for line in text.lines() {
             match (line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')), sections.last_mut()) {
                 (Some(heading), _) => sections.push((heading, Vec::new())),
-                (None, Some((_, rows))) => rows.push(line),
+                (None, Some((_, rows))) => rows.push(Row { text: line, names: names(line).collect() }),
                 (None, None) => {}
             }
         }
@@ -30,15 +36,15 @@ impl Table {
     }
 
     /// Returns the rows below each heading that has a word for which `is_subject` is true.
-    pub fn rows(&'static self, is_subject: impl Fn(&str) -> bool) -> impl Iterator<Item = &'static str> {
+    pub fn rows(&'static self, is_subject: impl Fn(&str) -> bool) -> impl Iterator<Item = &'static Row> {
         let sections = self.0.iter().filter(move |(heading, _)| heading.split(' ').any(&is_subject));
-        sections.flat_map(|(_, rows)| rows.iter().copied())
+        sections.flat_map(|(_, rows)| rows)
     }
 }
 
 /// Returns the mistake that a row describes, if the settings have it.
-pub fn judge(row: &'static str, settings: &Settings) -> Option<Wrong> {
-    let mut cells = row.split('\t');
+pub fn judge(row: &Row, settings: &Settings) -> Option<Wrong> {
+    let mut cells = row.text.split('\t');
     let (kind, when, other) = (cells.next()?, cells.next()?, cells.next()?);
     let last = cells.next();
     let mut conditions = when.split(' ').filter(|text| *text != "-").map(Condition::read);
@@ -106,8 +112,7 @@ fn order(
     })
 }
 
-/// Returns the names of all properties that a row mentions.
-pub fn names(row: &'static str) -> impl Iterator<Item = &'static str> {
+fn names(row: &'static str) -> impl Iterator<Item = &'static str> {
     let has_others = !row.starts_with("harms") && !row.starts_with("takes");
     let cells = row.split('\t').skip(1).take(if has_others { 2 } else { 1 });
     cells.flat_map(|cell| cell.split([' ', ','])).map(|text| Condition::read(text).name)
