@@ -4,15 +4,24 @@ use std::path::Path;
 
 use kube_verdict::source::shell_word as word;
 
+use crate::manifest::{Object, ObjectRef};
 use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
-use crate::plan::format::{Action, Edge, Plan};
+use crate::plan::Written;
+use crate::plan::format::{Action, Edge};
 
 /// Returns the flag of kubectl for a namespace: ` -n streaming`.
 pub(in crate::plan) fn in_namespace(name: Option<&str>) -> String {
     name.map(|name| format!(" -n {name}")).unwrap_or_default()
 }
 
-pub(super) fn commands(plan: &Plan, root: &Path, edge: &Edge) -> String {
+/// Returns the hours that a rollout may take: ten minutes for each pod, and at least two hours.
+fn hours(name: &ObjectRef, objects: &[Object]) -> u64 {
+    let workload = objects.iter().find(|object| ObjectRef::of(&object.value) == *name);
+    workload.and_then(|workload| workload.value["spec"]["replicas"].as_u64()).unwrap_or(0).div_ceil(6).max(2)
+}
+
+pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
+    let (plan, rendered) = (&written.plan, written.folders[&edge.folder].checked.objects());
     let here = in_namespace(plan.namespace.as_deref());
     let path = |below: &str| word(root.join(below).display());
     let mut lines = Vec::new();
@@ -56,7 +65,8 @@ pub(super) fn commands(plan: &Plan, root: &Path, edge: &Edge) -> String {
             Action::Wait { objects } => lines.extend(objects.iter().map(|object| match object.is_job() {
                 true => format!("kubectl wait {object}{here} --for=condition=complete --timeout=2h"),
                 false => {
-                    format!("kubectl rollout status {}{here} --timeout=2h", object.to_string().replace(".apps/", "/"))
+                    let (name, hours) = (object.to_string().replace(".apps/", "/"), hours(object, rendered));
+                    format!("kubectl rollout status {name}{here} --timeout={hours}h")
                 }
             })),
             Action::RunJob { folder, path: own, stage } => {

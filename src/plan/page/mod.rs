@@ -29,7 +29,7 @@ pub(super) fn pages(root: &Path, written: &Written) -> Vec<(PathBuf, String)> {
     for (name, folder) in &written.folders {
         let parts = match plan.position(name) {
             Some(position) => {
-                let mut parts = stage(root, plan, &plan.stages[position], warning, &folder.about, &folder.then);
+                let mut parts = stage(root, written, &plan.stages[position], warning, &folder.about, &folder.then);
                 parts.push(changes(written, plan.before(position), name));
                 parts
             }
@@ -130,7 +130,7 @@ fn drawing(plan: &Plan) -> String {
     format!("```mermaid\nflowchart TD\n{}\n```", lines.join("\n"))
 }
 
-fn stage(root: &Path, plan: &Plan, stage: &Stage, warning: &str, about: &str, then: &str) -> Vec<String> {
+fn stage(root: &Path, written: &Written, stage: &Stage, warning: &str, about: &str, then: &str) -> Vec<String> {
     let mut parts = vec![format!("# {}", stage.title), about.to_owned(), warning.to_owned()];
     if matches!(stage.rollback, Rollback::None { .. }) {
         parts.push("**After this stage you cannot go back.**".to_owned());
@@ -139,13 +139,13 @@ fn stage(root: &Path, plan: &Plan, stage: &Stage, warning: &str, about: &str, th
     if !stage.values.is_null() && values.lines().count() <= MOST_LINES {
         parts.push(format!("These values change:\n\n```yaml\n{values}```"));
     }
-    parts.extend(edge(root, plan, &stage.edge));
+    parts.extend(edge(root, written, &stage.edge));
     parts.extend([then.to_owned(), "## Rollback".to_owned(), stage.rollback.note().to_owned()]);
-    parts.extend(stage.rollback.edges().iter().flat_map(|one| edge(root, plan, one)));
+    parts.extend(stage.rollback.edges().iter().flat_map(|one| edge(root, written, one)));
     parts
 }
 
-fn edge(root: &Path, plan: &Plan, edge: &Edge) -> Vec<String> {
+fn edge(root: &Path, written: &Written, edge: &Edge) -> Vec<String> {
     let restarts: String = edge.restarts.iter().map(|one| format!("- `{}`: {}\n", one.workload, one.course)).collect();
     let mut parts = vec![if restarts.is_empty() {
         "No pod restarts.".to_owned()
@@ -163,7 +163,7 @@ fn edge(root: &Path, plan: &Plan, edge: &Edge) -> Vec<String> {
             .collect();
         parts.extend((!lines.is_empty()).then(|| format!("{heading}\n\n```text\n{lines}```")));
     }
-    parts.push(format!("```sh\n{}```", commands(plan, root, edge)));
+    parts.push(format!("```sh\n{}```", commands(written, root, edge)));
     let mut before_apply = edge.actions.iter().take_while(|action| !matches!(action, Action::Apply { .. }));
     if edge.actions.iter().any(|action| matches!(action, Action::OrphanStatefulSet { .. } | Action::ReplacePods { .. }))
     {

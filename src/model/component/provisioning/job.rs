@@ -23,8 +23,6 @@ const DERIVED: &[(&str, &str)] = &[("bootstrap.servers", "kafka or external.kafk
 const FIRST: (u32, u32) = (7, 1);
 /// Seconds that a run waits for Kafka before it fails.
 const WAIT_SECONDS: u32 = 600;
-/// Seconds after which Kubernetes ends a Job, also one whose pod cannot start. All retries of a waiting run fit in.
-const DEADLINE_SECONDS: u32 = 2 * 3600;
 /// Seconds after which a run that was killed loses the lock.
 const LEASE_SECONDS: u32 = 30;
 /// Seconds for which the watcher leaves new values to their Jobs.
@@ -97,7 +95,7 @@ impl<'a> Job<'a> {
         run_on_change(&mut instance);
         instance.objects.push(cron_job(&context.values.provisioning, &instance));
         for job in instance.objects.iter_mut().filter(|object| [JOB, "cronjob.yaml"].contains(&object.template)) {
-            job.fields.insert("activeDeadlineSeconds".into(), DEADLINE_SECONDS.into());
+            job.fields.insert("activeDeadlineSeconds".into(), context.values.provisioning.deadline_seconds.0.into());
         }
         Job { team: scope.team, instance, parts, secrets, logins }
     }

@@ -47,7 +47,7 @@ use kube_verdict::source::Findings;
 
 use super::derived::{CLIENT, check_throttle, refuse_state};
 use super::{Component, License};
-use crate::model::part::format::{Schedule, Seconds};
+use crate::model::part::format::{Count, Schedule, Seconds};
 use crate::model::part::logging::{Level, Logging};
 use crate::model::part::quantity::Bytes;
 use crate::model::part::resources::Resources;
@@ -80,6 +80,9 @@ component! {
     repair: bool = false,
     /// Bytes per second that each broker may copy at most while replicas move.
     move_throttle: Bytes = Bytes("50Mi".to_string()),
+    /// Kubernetes ends a Job after so many seconds, also one whose pod cannot start. Raise it before a change of `replicas`
+    /// that copies for longer.
+    deadline_seconds: Count = Count(2 * 3600),
     /// A run that would delete more than this deletes nothing, and fails.
     max_deletions: u32 = 5,
     /// The compacted topic that records what was applied. No two platforms may share it. Unset:
