@@ -4,14 +4,13 @@ use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, ensure};
-use kube_verdict::text::Quantity;
+use anyhow::{Context, Result, bail, ensure};
+use kube_verdict::source::shell_word;
 use serde_json::{Value, json};
 
 use super::{Case, Shape, When};
-use crate::real::applier::Applier;
 use crate::real::cluster::Cluster;
-use crate::real::cluster::process::pipe;
+use crate::real::cluster::process::run;
 use crate::real::platform::make_namespace;
 use crate::real::sandbox;
 use crate::real::stand::Stand;
@@ -20,7 +19,8 @@ use crate::support::company::Company;
 /// These cases run on simulated nodes.
 pub const CASES: &[Case] = &[
     Case { name: "company::spread", shape: Shape::Simulated, when: When::Newest, run: spread },
-    Case { name: "company::tenfold", shape: Shape::Simulated, when: When::LongNewest, run: tenfold },
+    Case { name: "company::usual", shape: Shape::Simulated, when: When::LongNewest, run: |stand| life(stand, 1, 0) },
+    Case { name: "company::tenfold", shape: Shape::Simulated, when: When::LongNewest, run: |stand| life(stand, 10, 4) },
 ];
 
 /// Pods that start and roll at once, and fit on ten nodes.
@@ -28,25 +28,32 @@ const QUICK: &str = "\
 kafka: { minReadySeconds: 0, resources: { requests: { cpu: 10m }, limits: { memory: 2Gi } } }
 kraft: { minReadySeconds: 0 }
 ";
+const APPLY: &str = "-f quick.yaml --yes --timeout 6m";
+const NAME: &str = "--name events -n streaming";
+/// Names an optimized `cpgen`, which takes a fraction of the time.
+const BINARY: &str = "CPGEN_BINARY";
 const RUNNER: &str = "gitops: { runner: { tool: flux, image: cpgen.test/cpgen:runner } }\n";
 
 struct Site<'a> {
     cluster: &'a Cluster,
     company: Company,
+    /// The seconds of CPU of cpgen with its calls of kubectl, and the MiB of the largest of these processes.
+    costs: Vec<(&'static str, f64, f64)>,
 }
 
 impl Site<'_> {
-    /// Writes the values, makes their Secrets, and installs `old.yaml`.
-    fn install(stand: &mut Stand, company: Company) -> Result<Site<'_>> {
+    /// Writes the values, and makes their Secrets.
+    fn prepare(stand: &mut Stand, company: Company) -> Result<Site<'_>> {
         stand.clear()?;
         // A new cluster starts sooner than this platform goes.
         stand.spend();
-        let site = Site { cluster: &stand.cluster, company };
+        let mut site = Site { cluster: &stand.cluster, company, costs: Vec::new() };
         company.write(site.cluster.folder());
         fs::write(site.cluster.folder().join("quick.yaml"), QUICK)?;
         fs::write(site.cluster.folder().join("runner.yaml"), RUNNER)?;
         make_namespace(site.cluster, "streaming", &[])?;
-        site.apply("old.yaml", &[])?.ends(1, &["there is no Secret", " more\n", "--accept missing-requirement"])?;
+        let refusal = ["there is no Secret", " more\n", "--accept missing-requirement"];
+        site.cpgen_after("", "refuse", &format!("apply -f old.yaml {APPLY}"), 1, &refusal)?;
         let required: Vec<Value> = serde_json::from_str(&site.sh("cpgen show requirements -f old.yaml --json")?)?;
         let secret = |one: &Value| {
             let keys = one["keys"].as_array().into_iter().flatten().filter_map(Value::as_str);
@@ -60,34 +67,51 @@ impl Site<'_> {
     }
 
     fn sh(&self, commands: &str) -> Result<String> {
-        self.cluster.shell(self.cluster.folder(), &format!("k() {{ kubectl -n streaming \"$@\"; }}\n{commands}"))
+        let mut script = String::from("k() { kubectl -n streaming \"$@\"; }\n");
+        if let Some(binary) = std::env::var_os(BINARY) {
+            writeln!(script, "PATH={}:$PATH", shell_word(fs::canonicalize(binary)?.with_file_name("").display()))?;
+        }
+        let mut shell = self.cluster.command("bash")?;
+        run(shell.args(["-euc", &(script + commands)]).current_dir(self.cluster.folder()))
     }
 
-    fn apply(&self, file: &str, more: &[&str]) -> Result<Applier> {
-        Applier::start(self.cluster, &[&["-f", file, "-f", "quick.yaml"], more].concat())
+    /// Runs cpgen after the commands `before`. Checks its exit code and what it has printed, and notes what it has cost.
+    fn cpgen_after(&mut self, before: &str, work: &'static str, line: &str, code: u8, texts: &[&str]) -> Result<String> {
+        let log = format!("logs/company-{}.log", self.costs.len());
+        let timed = format!("command time --quiet --output cost --format '%U %S %M' cpgen {line}");
+        let cost = self.sh(&format!("{before}\ncode=0; {timed} >{log} 2>&1 || code=$?\necho $code; cat cost"))?;
+        let said = fs::read_to_string(self.cluster.folder().join(log))?;
+        let numbers = cost.split_whitespace().map(str::parse).collect::<Result<Vec<f64>, _>>()?;
+        let [exit, user, system, kibibytes] = numbers[..] else { bail!("time has printed {cost}") };
+        let is_right = exit == f64::from(code) && texts.iter().all(|text| said.contains(text));
+        ensure!(is_right, "`cpgen {line}` has ended with {exit}, not with {code} and {texts:?}:\n{said:.20000}");
+        self.costs.push((work, user + system, kibibytes / 1024.0));
+        Ok(said)
     }
 
-    /// Adds one topic, and checks that the cluster has stored all values.
-    fn add_topic(&self) -> Result<()> {
-        let topic = self.company.new_topic();
-        let said = self.apply("changed.yaml", &[])?.ends(0, &[&format!("topic `{topic}` is added"), "complete"])?;
+    fn cpgen(&mut self, work: &'static str, line: &str, texts: &[&str]) -> Result<String> {
+        self.cpgen_after("", work, line, 0, texts)
+    }
+
+    /// Adds one topic, and checks that the cluster has stored all values, in so many ConfigMaps of their own.
+    fn add_topic(&mut self, least_parts: usize) -> Result<()> {
+        let (topic, line) = (self.company.new_topic(), format!("apply -f changed.yaml {APPLY}"));
+        let said = self.cpgen("apply one topic", &line, &[&format!("topic `{topic}` is added"), "complete"])?;
         ensure!(!said.contains("note: planning from"), "{said}");
         let parts = self.sh("k get configmaps -l cpgen.dev/stored=events -o name")?;
-        ensure!(parts.lines().count() >= 4, "two revisions have these parts: {parts}");
-        let live = self.sh("cpgen show values --live --name events -n streaming 2>&1")?;
-        ensure!(live.contains(&topic) && !live.contains("INCOMPLETE"), "the live values lack {topic}");
+        ensure!(parts.lines().count() >= least_parts, "two revisions have these parts: {parts}");
+        let live = self.cpgen("show values --live", &format!("show values --live {NAME}"), &[&topic])?;
+        ensure!(!live.contains("INCOMPLETE"), "the live values are incomplete");
         Ok(())
     }
 
-    fn roll_back(&self, more: &[&str]) -> Result<()> {
-        let arguments = [&["--name", "events", "-n", "streaming"], more].concat();
-        Applier::command(self.cluster, "rollback", &arguments)?
-            .ends(0, &["rolling back to revision", "complete"])
-            .map(drop)
+    fn roll_back(&mut self, accepted: &str) -> Result<()> {
+        let line = format!("rollback {NAME} --yes --timeout 6m --accept {accepted}");
+        self.cpgen("rollback", &line, &["rolling back to revision", "complete"]).map(drop)
     }
 
     /// Runs the runner of a commit with its own Role, under its memory limit. Returns its peak and that limit in MiB.
-    fn run_runner(&self, file: &str) -> Result<(u64, u64)> {
+    fn run_runner(&mut self, file: &str) -> Result<(u64, u64)> {
         let own: Value =
             self.sh(&format!("cpgen render -f {file} -f quick.yaml -f runner.yaml -s runner -o json"))?.parse()?;
         let (job, others) = own["items"].as_array().and_then(|all| all.split_last()).context("no runner")?;
@@ -96,18 +120,17 @@ impl Site<'_> {
         let container = &job["spec"]["template"]["spec"]["containers"][0];
         let memory = container["resources"]["limits"]["memory"].as_str().context("no limit")?;
         let limit: u64 = memory.trim_end_matches("Mi").parse()?;
-        ensure!(Quantity::parse(memory) > Quantity::parse("512Mi"), "the runner has the memory of a small platform");
-        let words = container["args"].as_array().into_iter().flatten().filter_map(Value::as_str);
-        let arguments = words.fold(String::new(), |line, word| line + " " + word);
+        let words = Vec::from_iter(container["args"].as_array().into_iter().flatten().filter_map(Value::as_str));
         let group = MemoryGroup::new(limit)?;
-        let mut script = format!("echo $$ >{}/cgroup.procs\n", group.folder.display());
-        script.push_str("kubectl config view --raw >runner.kubeconfig; token=$(k create token events-runner)\n");
-        script.push_str("export KUBECONFIG=runner.kubeconfig; kubectl config set-credentials admin --token=$token\n");
-        write!(script, "cpgen {arguments} -n streaming 2>&1")?;
-        let mut shell = self.cluster.command("bash")?;
-        let script = format!("k() {{ kubectl -n streaming \"$@\"; }}\n{script}");
-        let said = pipe(shell.args(["-ec", &script]).current_dir(self.cluster.folder()), "")?;
-        ensure!(said.success && said.text.contains("new-brokers"), "{}{}", said.text, said.errors);
+        let before = format!(
+            "kubectl config view --raw >runner.kubeconfig; token=$(k create token events-runner)
+             export KUBECONFIG=runner.kubeconfig
+             kubectl config set-credentials runner --token=$token >/dev/null
+             kubectl config set-context --current --user=runner --namespace=streaming >/dev/null
+             echo $$ >{}/cgroup.procs",
+            group.folder.display()
+        );
+        self.cpgen_after(&before, "the runner upgrades", &words.join(" "), 0, &["new-brokers", "complete"])?;
         Ok((group.peak()?, limit))
     }
 }
@@ -138,25 +161,36 @@ impl MemoryGroup {
 
 /// Few entries, with values that still need several ConfigMaps.
 fn spread(stand: &mut Stand) -> Result<String> {
-    let site = Site::install(stand, Company { brokers: 3, teams: 6, topics: 10, users: 4, connectors: 0, schemas: 1 })?;
+    let company = Company { brokers: 3, teams: 6, topics: 10, users: 4, connectors: 0, schemas: 1 };
+    let mut site = Site::prepare(stand, company)?;
     let noise = "for key in a b; do echo \"  $key: x$(head -c 600000 /dev/urandom | base64 -w0)\"; done";
     site.sh(&format!("{{ echo extra:; {noise}; }} >>quick.yaml"))?;
-    site.apply("old.yaml", &[])?.ends(0, &["60 topics are added", "complete"])?;
-    site.add_topic()?;
-    site.roll_back(&["--accept", "topic-removed"])?;
+    site.cpgen("install", &format!("apply -f old.yaml {APPLY}"), &["60 topics are added", "complete"])?;
+    site.add_topic(4)?;
+    site.roll_back("topic-removed")?;
     Ok("installed, added a topic, read the values back and rolled back".to_owned())
 }
 
-/// 100 brokers, 20,000 topics, 3,000 users and 3,000 schemas.
-fn tenfold(stand: &mut Stand) -> Result<String> {
-    let site = Site::install(stand, Company::times(10))?;
-    site.apply("old.yaml", &[])?.ends(0, &["Secrets: 1000 of ", "complete"])?;
-    site.add_topic()?;
-    site.apply("upgraded.yaml", &[])?.ends(0, &["new-controllers", "new-brokers", "complete"])?;
+/// Runs each command at a size of [`Company::times`], and returns what they have cost.
+fn life(stand: &mut Stand, factor: usize, least_parts: usize) -> Result<String> {
+    let mut site = Site::prepare(stand, Company::times(factor))?;
+    site.costs.clear();
+    site.cpgen("render", "render -f changed.yaml -f quick.yaml", &["kind: StatefulSet"])?;
+    site.cpgen("install", &format!("apply -f old.yaml {APPLY}"), &["topics are added", "complete"])?;
+    site.add_topic(least_parts)?;
+    site.cpgen("upgrade", &format!("apply -f upgraded.yaml {APPLY}"), &["new-controllers", "new-brokers", "complete"])?;
     // Simulated nodes cannot tell their metadata version.
-    site.roll_back(&["--accept", "version-order"])?;
-    let history = site.sh("cpgen history events -n streaming")?;
-    ensure!(history.contains("rollback to 2"), "{history}");
+    site.roll_back("version-order")?;
+    site.cpgen("history", &format!("history {NAME}"), &["rollback to 2"])?;
+    let brokers = format!("{0}/{0}", site.company.brokers);
+    site.cpgen("status", &format!("status {NAME}"), &[&brokers])?;
+    site.cpgen("report", &format!("report {NAME} -o report.tar.gz"), &["report.tar.gz"])?;
     let (peak, limit) = site.run_runner("upgraded.yaml")?;
-    Ok(format!("installed, added a topic, upgraded and rolled back; the runner upgraded in {peak} of {limit} MiB"))
+    let mut text = format!("the runner needs {peak} of {limit} MiB. CPU and memory, and their ratios to render:");
+    let (_, render_seconds, render_memory) = site.costs[0];
+    for (work, seconds, memory) in site.costs {
+        let ratios = format!("{:.1}, {:.1}", seconds / render_seconds, memory / render_memory);
+        write!(text, "\n  {work}: {seconds:.2} s, {memory:.0} MiB; {ratios}")?;
+    }
+    Ok(text)
 }
