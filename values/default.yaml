@@ -2096,6 +2096,9 @@ provisioning:
   repair: false
   # Bytes per second that each broker may copy at most while replicas move.
   moveThrottle: 50Mi
+  # Kubernetes ends a Job after so many seconds, also one whose pod cannot start. Raise it before a change of
+  # `replicas` that copies for longer.
+  deadlineSeconds: 7200
   # A run that would delete more than this deletes nothing, and fails.
   maxDeletions: 5
   # The compacted topic that records what was applied. No two platforms may share it. Unset:
@@ -2239,6 +2242,9 @@ monitoring:
     # Write a small message to each broker every second, and read it back. `false`: only measure consumer
     # groups.
     probe: true
+    # Report the lag of each partition too. `false`: only that of each topic, which takes fewer series and less
+    # memory.
+    partitions: true
     # Consumer groups to leave out. A final `*` matches any ending.
     ignoredGroups: ["console-consumer-*"]
     # CPU and memory.

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: b43c8256b2bbdd1b582075ec3248e6bc
+        cpgen.dev/config-checksum: "95cf90e591f5201daf70c84991f12599"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-2f006557d0
+  name: orders-provisioning-9664087878
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: bc58a27ae1cb4117a5bb966c484dd417
+        cpgen.dev/config-checksum: "532378b67a4df47520bedb3991697cdd"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
