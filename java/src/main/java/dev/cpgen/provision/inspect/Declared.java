@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** Turns what the runs of one scope report into findings. It lasts across inspections, to continue its samples. */
 public final class Declared implements Printer {
-    /** So many passwords are tried in one inspection, and so many schemas compared. */
+    /** One inspection compares so many passwords with the record, and so many schemas with the registry. */
     private static final int SAMPLE = 10;
 
     private final Map<String, Rotation> rotations = new HashMap<>();

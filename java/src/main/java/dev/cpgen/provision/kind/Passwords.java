@@ -116,7 +116,7 @@ final class Passwords {
                 UserScramCredentialAlteration part = new UserScramCredentialUpsertion(
                         scram.name, new ScramCredentialInfo(mechanism, Logins.ITERATIONS), password);
                 // A login takes a connection of its own, so only the runs that are about drift try each password.
-                boolean isTrusted = isRecorded && (report.isOnlyCompared(name) || checksum.equals(confirmed.get(name)));
+                boolean isTrusted = isRecorded && (report.trustsRecord(name) || checksum.equals(confirmed.get(name)));
                 if (!isNew && (isTrusted || logins.works(scram, password))) {
                     confirmed.put(name, checksum);
                 } else if (isOlder && !isRecorded) {

@@ -23,7 +23,7 @@ public final class Report {
     }
 
     private final String kind;
-    private final boolean isDryRun;
+    private final Mode mode;
     private final Printer printer;
     private final Map<String, Outcome> outcomes = new TreeMap<>();
     private final Map<String, String> waiting = new LinkedHashMap<>();
@@ -33,9 +33,9 @@ public final class Report {
 
     private boolean isWorking;
 
-    Report(String kind, Collection<String> names, boolean isDryRun, Printer printer) {
+    Report(String kind, Collection<String> names, Mode mode, Printer printer) {
         this.kind = kind;
-        this.isDryRun = isDryRun;
+        this.mode = mode;
         this.printer = printer;
         for (String name : names) outcomes.put(name, Outcome.UNCHANGED);
     }
@@ -53,12 +53,12 @@ public final class Report {
 
     /** True if this run may change an entry. */
     public boolean mayChange(String name) {
-        return !isDryRun && !compared.contains(name);
+        return !mode.isReadOnly() && !compared.contains(name);
     }
 
-    /** True if the values of an entry are as recorded, and this run neither looks for drift nor repairs it. */
-    public boolean isOnlyCompared(String name) {
-        return compared.contains(name);
+    /** True if this run takes the record's word for what only a costly test would show. A drift report and a repair do not. */
+    public boolean trustsRecord(String name) {
+        return mode == Mode.INSPECT || compared.contains(name);
     }
 
     /** Runs a step whose changes of these entries are no repair of drift, such as a new password. */
@@ -75,7 +75,7 @@ public final class Report {
     /** Notes a change that was made or only found. Returns false if this run has made the same one before. */
     boolean changed(String name, Change<?> change) {
         reach(name, compared.contains(name) ? Outcome.DRIFTED : change.outcome);
-        if (isDryRun) printer.differs(kind, name, change.isMissed, "it would " + change.planned);
+        if (mode.isReadOnly()) printer.differs(kind, name, change.isMissed, "it would " + change.planned);
         String would = compared.contains(name) ? ": drift, would " : ": would ";
         return say(name, mayChange(name) ? ": " + change.done : would + change.planned);
     }
@@ -126,7 +126,7 @@ public final class Report {
     /** Compares the entry again after a moment, because something is missing now. */
     public void await(String name, String reason) {
         boolean differs = outcomes.getOrDefault(name, Outcome.UNCHANGED) != Outcome.UNCHANGED;
-        if (hasFailed(name) || (isDryRun && differs)) return;
+        if (hasFailed(name) || (mode.isReadOnly() && differs)) return;
         waiting.put(name, reason);
         say(name, " waits: " + reason);
     }
@@ -183,13 +183,13 @@ public final class Report {
     }
 
     boolean isSuccess() {
-        return count(Outcome.FAILED) == 0 && !(isDryRun && hasChanges());
+        return count(Outcome.FAILED) == 0 && !(mode.isReadOnly() && hasChanges());
     }
 
     /** Returns a line such as `topics: 2 created, 0 changed, 0 deleted, 10 unchanged, 1 failed`. */
     String summary() {
         String changes = String.format(
-                isDryRun ? "would create %s, change %s, delete %s; " : "%s created, %s changed, %s deleted, ",
+                mode.isReadOnly() ? "would create %s, change %s, delete %s; " : "%s created, %s changed, %s deleted, ",
                 count(Outcome.CREATED),
                 count(Outcome.CHANGED),
                 count(Outcome.DELETED));

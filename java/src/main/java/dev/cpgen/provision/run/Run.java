@@ -44,7 +44,7 @@ public final class Run {
 
     /** Adds a kind, such as `topic`. */
     public void add(String kind, Map<String, ? extends Spec> listed, Factory factory) {
-        Report report = new Report(kind, listed.keySet(), mode.isReadOnly(), printer);
+        Report report = new Report(kind, listed.keySet(), mode, printer);
         Ledger ledger = ledger(report.section());
         Writer writer = new Writer(report, () -> {
             guard.run();
