@@ -55,6 +55,13 @@ fn the_state_is_what_the_values_say() {
     assert_eq!(part["topics"], wanted);
 }
 
+#[test]
+fn a_job_may_run_for_as_long_as_the_values_say() {
+    let deadline = |values| job(&platform(values)).workload()["spec"]["activeDeadlineSeconds"].clone();
+    assert_eq!(deadline(json!({})), 7200);
+    assert_eq!(deadline(json!({ "provisioning": { "deadlineSeconds": 86400 } })), 86400);
+}
+
 /// Kubernetes never runs a Job twice, and a Job that still retries must not bring an old state back.
 #[test]
 fn a_change_is_a_new_job_that_reads_the_same_config_maps() {

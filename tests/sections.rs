@@ -314,6 +314,7 @@ fn monitoring() -> Vec<Case> {
         .with(with),
         case(of("lag.enabled", true.into()), |o| !lag(o).is_null()),
         case(of("lag.probe", false.into()), |o| !lag(o).is_null() && lag(o).get("probe").is_none()).with(measured()),
+        case(of("lag.partitions", false.into()), |o| lag(o)["partitions"] == false).with(measured()),
         case(of("lag.ignoredGroups", json!(["own"])), |o| lag(o)["ignoredGroups"] == json!(["own"])).with(measured()),
         case(of("lag.port", 7000.into()), |o| {
             let template = &o.workload("orders-monitoring")["spec"]["template"];

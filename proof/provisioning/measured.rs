@@ -5,10 +5,11 @@ use std::net::TcpListener;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::platform::{PATIENCE, Platform};
 use crate::real::build::Line;
+use crate::support::binary::finish;
 use crate::support::platform::Objects;
 
 const UP: &str = "kminion_exporter_up";
@@ -24,16 +25,22 @@ struct Metrics {
 }
 
 impl Metrics {
+    fn on_free_port() -> Metrics {
+        let free = TcpListener::bind("127.0.0.1:0").expect("a free port");
+        Metrics { port: free.local_addr().expect("an address").port() }
+    }
+
     /// Reads the metrics until they are right.
     fn wait(&self, what: &str, is_right: impl Fn(&Metrics, &str) -> bool) -> String {
         let end = Instant::now() + PATIENCE;
         loop {
             let answer = ureq::get(format!("http://127.0.0.1:{}/metrics", self.port)).call();
-            let page = answer.map(|answer| answer.into_body().read_to_string().expect("a text")).unwrap_or_default();
+            let read = |mut body: ureq::Body| body.with_config().limit(u64::MAX).read_to_string().expect("a text");
+            let page = answer.map(|answer| read(answer.into_body())).unwrap_or_default();
             if is_right(self, &page) {
                 return page;
             }
-            assert!(Instant::now() < end, "{what}\n{page}");
+            assert!(Instant::now() < end, "{what}\n{page:.20000}");
             sleep(Duration::from_secs(1));
         }
     }
@@ -59,15 +66,40 @@ impl Metrics {
     }
 }
 
-pub fn works(line: Line) {
-    let free = TcpListener::bind("127.0.0.1:0").expect("a free port");
-    let metrics = Metrics { port: free.local_addr().expect("an address").port() };
-    drop(free);
-    let mut platform = Platform::start(line, 3);
-    let objects = Objects::of(&json!({ "name": "orders", "monitoring": { "lag": { "enabled": true } } }));
+fn start(platform: &mut Platform, lag: &Value) -> Metrics {
+    let metrics = Metrics::on_free_port();
+    let objects = Objects::of(&json!({ "name": "orders", "monitoring": { "lag": lag } }));
     platform.folder.write("settings.json", objects.file("orders-monitoring-config", "settings.json"));
-    // The brokers are not there yet.
     platform.start_monitor(metrics.port);
+    metrics
+}
+
+pub fn thousands_of_consumer_groups_fit_into_the_heap() {
+    let (groups, partitions) = (5000, 60);
+    let mut platform = Platform::start(Line::V8, 1);
+    platform.wait_for(9001);
+    let mut java = platform.source("Offsets.java");
+    java.args([platform.path("client.properties"), groups.to_string(), partitions.to_string()]);
+    let run = finish(java, b"");
+    assert_eq!(run.code, 0, "{}", run.stderr);
+    for (has_partitions, series) in [(true, groups * partitions), (false, 0)] {
+        let metrics = start(&mut platform, &json!({ "enabled": true, "probe": false, "partitions": has_partitions }));
+        let page = metrics.wait("a whole round", |own, page| own.value(page, UP) == Some(1.0));
+        let count = |metric: &str| page.lines().filter(|line| line.starts_with(metric)).count();
+        assert_eq!((count(SECONDS), count(LAG)), (groups, series));
+        let heap = metrics.value(&page, "jvm_memory_bytes_used{area=\"heap\"}").expect("the heap");
+        println!(
+            "{series} series of partitions: a page of {} MiB, {} MiB of heap",
+            page.len() >> 20,
+            heap as u64 >> 20
+        );
+    }
+}
+
+pub fn works(line: Line) {
+    let mut platform = Platform::start(line, 3);
+    // The brokers are not there yet.
+    let metrics = start(&mut platform, &json!({ "enabled": true }));
     metrics.wait_for_probe(RECEIVED, 3.0);
     platform.shows("kafka-topics", "--describe --topic cpgen-probe", |said| {
         let has = |text: &str| said.contains(text);

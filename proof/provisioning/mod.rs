@@ -27,6 +27,7 @@ use crate::support::binary::{Folder, finish, project};
 use debezium::debezium_streams_rows_of_postgresql;
 use histories::random_histories_end_in_the_last_values;
 use lifecycle::the_second_day_does_no_harm;
+use measured::thousands_of_consumer_groups_fit_into_the_heap;
 use moves::{a_failed_disk_is_drained_or_refused, no_job_waits_for_a_disk_that_fails};
 use oauth::printed_clients_log_in_and_bad_tokens_do_not;
 use platform::{Platform, check};
@@ -51,6 +52,7 @@ trials![
     kafka_3_9_becomes_what_the_state_says,
     consumer_groups_of_kafka_3_9_are_measured,
     thousands_of_topics_take_few_requests,
+    thousands_of_consumer_groups_fit_into_the_heap,
     debezium_streams_rows_of_postgresql,
     printed_clients_log_in_and_bad_tokens_do_not,
 ];

@@ -349,10 +349,15 @@ status.storage.partitions=1
         finish(java, b"")
     }
 
-    /// Starts the program that measures consumer groups, and serves metrics on a port.
+    /// Starts the program that measures consumer groups, and serves metrics on a port. It has the heap of its default pod.
     pub fn start_monitor(&mut self, port: u16) {
         let mut java = self.own("monitoring", "dev.cpgen.Monitor");
-        java.args(["--port", &port.to_string(), "--settings", &self.path("settings.json")]);
+        java.env("_JAVA_OPTIONS", "-Xmx358m").args([
+            "--port",
+            &port.to_string(),
+            "--settings",
+            &self.path("settings.json"),
+        ]);
         java.args(["--client", &self.path("client.properties")]);
         self.add(&mut java);
     }

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::histories::Dice;
 use super::lab::Lab;
 use crate::support::memory::{End, Kafka, Manager, SlowStart, World, label, text};
+use crate::support::platform::merged;
 
 /// Returns values that no compression lets fit into one ConfigMap.
 pub fn bulk() -> Value {
@@ -25,9 +26,8 @@ fn format(world: &World) -> &str {
 }
 
 fn large() -> Lab {
-    let (old, mut new) = (bulk(), bulk());
-    new["kafka"]["env"] = json!({ "A": "b" });
-    Lab::new(&[("small", json!({})), ("old", old), ("new", new)])
+    let with = |value: &str| merged(&bulk(), &json!({ "kafka": { "env": { "A": value } } }));
+    Lab::new(&[("small", json!({})), ("old", with("a")), ("new", with("b"))])
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn large_values_are_spread_and_roll_back() {
     assert_eq!(parts(&world).len(), 3);
     let kept = lab.ends(&mut world.clone(), "-f old.yaml", 0, &["complete"]).deleted;
     assert_eq!(kept.len(), 1, "the part that nothing names goes");
-    let said = lab.ends(&mut world, "-f new.yaml", 0, &["`kafka.env.A` is set to b"]).said;
+    let said = lab.ends(&mut world, "-f new.yaml", 0, &["`kafka.env.A` changes from a to b"]).said;
     assert!(!said.contains("note:") && !said.contains("warning:"), "{said}");
     lab.ends(&mut world, "rollback", 0, &["rolling back to revision 2"]);
     lab.assert_complete(&world, "old", "after the rollback");
@@ -68,7 +68,10 @@ fn an_apply_sends_only_what_differs_and_repairs_drift() {
         let mut others = world.sent.iter().filter(|name| name.contains("-kafka") || name.contains("-kraft"));
         assert_eq!(others.next(), None, "{said}");
         world.sent.clear();
-        world.edit("configmap/orders-kafka-config", |map| map["data"]["server.properties"] = "edited".into());
+        world.edit("configmap/orders-kafka-config", |map| {
+            map["data"]["server.properties"] =
+                format!("{}num.io.threads=3\n", text(map, "/data/server.properties")).into();
+        });
         world
             .edit("statefulset.apps/orders-kafka", |set| set["metadata"]["annotations"]["cpgen.dev/size"] = "0".into());
         lab.ends(&mut world, "-f new.yaml", 0, &["complete"]);

@@ -76,7 +76,14 @@ impl Site<'_> {
     }
 
     /// Runs cpgen after the commands `before`. Checks its exit code and what it has printed, and notes what it has cost.
-    fn cpgen_after(&mut self, before: &str, work: &'static str, line: &str, code: u8, texts: &[&str]) -> Result<String> {
+    fn cpgen_after(
+        &mut self,
+        before: &str,
+        work: &'static str,
+        line: &str,
+        code: u8,
+        texts: &[&str],
+    ) -> Result<String> {
         let log = format!("logs/company-{}.log", self.costs.len());
         let timed = format!("command time --quiet --output cost --format '%U %S %M' cpgen {line}");
         let cost = self.sh(&format!("{before}\ncode=0; {timed} >{log} 2>&1 || code=$?\necho $code; cat cost"))?;
