@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail, ensure};
 use kube_verdict::source::shell_word;
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{Case, Shape, When};
@@ -54,13 +55,9 @@ impl Site<'_> {
         make_namespace(site.cluster, "streaming", &[])?;
         let refusal = ["there is no Secret", " more\n", "--accept missing-requirement"];
         site.cpgen_after("", "refuse", &format!("apply -f old.yaml {APPLY}"), 1, &refusal)?;
-        let required: Vec<Value> = serde_json::from_str(&site.sh("cpgen show requirements -f old.yaml --json")?)?;
-        let secret = |one: &Value| {
-            let keys = one["keys"].as_array().into_iter().flatten().filter_map(Value::as_str);
-            let data = Value::from_iter(keys.map(|key| (key, "unused")));
-            json!({ "apiVersion": "v1", "kind": "Secret", "metadata": { "name": one["name"] }, "stringData": data })
-        };
-        let secrets = Vec::from_iter(required.iter().filter(|one| one["kind"] == "Secret").map(secret));
+        let samples = site.sh("cpgen show requirements -f old.yaml -o yaml")?;
+        let samples = serde_yaml::Deserializer::from_str(&samples).map(Value::deserialize);
+        let secrets = Vec::from_iter(samples.collect::<Result<Vec<_>, _>>()?.into_iter().filter_map(secret));
         let list = json!({ "apiVersion": "v1", "kind": "List", "items": secrets });
         site.cluster.apply(&list.to_string(), &["-n", "streaming", "--server-side"])?;
         Ok(site)
@@ -142,6 +139,19 @@ impl Site<'_> {
     }
 }
 
+/// Returns the Secret for a sample of `cpgen show requirements`. No pod reads it.
+fn secret(sample: Value) -> Option<Value> {
+    let issued = json!({
+        "apiVersion": "v1", "kind": "Secret", "metadata": { "name": sample["spec"]["secretName"] },
+        "stringData": { "tls.crt": "unused", "tls.key": "unused", "ca.crt": "unused" },
+    });
+    match sample["kind"].as_str()? {
+        "Certificate" => Some(issued),
+        "Secret" => Some(sample),
+        _ => None,
+    }
+}
+
 /// A cgroup with a memory limit. The janitor of the sandbox removes it.
 struct MemoryGroup {
     folder: PathBuf,
@@ -190,7 +200,8 @@ fn life(stand: &mut Stand, factor: usize, least_parts: usize) -> Result<String> 
     site.roll_back("version-order")?;
     site.cpgen("history", &format!("history {NAME}"), &["rollback to 2"])?;
     let brokers = format!("{0}/{0}", site.company.brokers);
-    site.cpgen("status", &format!("status {NAME}"), &[&brokers])?;
+    // No Kafka answers, so its health is unknown.
+    site.cpgen_after("", "status", "status events -n streaming", 3, &[&brokers])?;
     site.cpgen("report", &format!("report {NAME} -o report.tar.gz"), &["report.tar.gz"])?;
     let (peak, limit) = site.run_runner("upgraded.yaml")?;
     let mut text = format!("the runner needs {peak} of {limit} MiB. CPU and memory, and their ratios to render:");
