@@ -26,7 +26,7 @@ pub const CASES: &[Case] = &[
 
 /// Pods that start and roll at once, and fit on ten nodes.
 const QUICK: &str = "\
-kafka: { minReadySeconds: 0, resources: { requests: { cpu: 10m }, limits: { memory: 2Gi } } }
+kafka: { placement: { hosts: preferred }, minReadySeconds: 0, resources: { requests: { cpu: 10m }, limits: { memory: 2Gi } } }
 kraft: { minReadySeconds: 0 }
 ";
 const APPLY: &str = "-f quick.yaml --yes --timeout 6m";
