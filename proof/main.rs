@@ -42,6 +42,7 @@ mod real;
 mod sarif;
 mod schemas;
 mod servers;
+mod settings;
 
 #[path = "../tests/import/cases.rs"]
 mod chart_values;
@@ -143,6 +144,7 @@ fn trials() -> Vec<Trial> {
         provisioning::trials(),
         links::trials(),
         properties::trials(),
+        settings::trials(),
         mirror::trials(),
         avro::trials(),
         boots::trials(),

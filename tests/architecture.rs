@@ -32,7 +32,7 @@ const CPGEN: Table = &[
     ("chart", &["model", "manifest", "check", "pipeline", "emit"]),
     ("plan", &["values", "passwords", "renamed", "model", "render", "manifest", "check", "pipeline", "change", "emit"]),
     ("cluster", &["passwords", "manifest"]),
-    ("observe", &["passwords", "model", "manifest", "cluster"]),
+    ("observe", &["passwords", "model", "manifest", "overview", "cluster"]),
     (
         "apply",
         &["passwords", "model", "render", "manifest", "pipeline", "change", "overview", "plan", "cluster", "observe"],

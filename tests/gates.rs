@@ -162,11 +162,13 @@ fn a_node_that_is_given_its_turn_waits_only_for_obstacles() {
 
 #[test]
 fn a_voter_waits_until_the_others_are_a_majority() {
-    let behind = "metric() { [[ $2 != *LogEndOffset* || $1 == a.h ]] || echo 9; }";
+    let behind = |records: u64| format!("metric() {{ [[ $2 != *LogEndOffset* || $1 == a.h ]] || echo {records}; }}");
+    let most_lag = crate::status::limits::limit("CONTROLLER_LAG_RECORDS");
     for (members, network, waits) in [
         ("a b", "", false),
         ("a b", "is_open() { [ $1 != a.h ]; }", true),
-        ("a b", behind, true),
+        ("a b", &behind(most_lag + 2), true),
+        ("a b", &behind(most_lag), false),
         ("a b", "metric() { [[ $1${3:-} != a.hcurrent-leader ]] || echo -1; }", true),
         ("a b c d", "is_open() { [ $1 != a.h ]; }", false),
         ("a b c d", "is_open() { [[ $1 != [ab].h ]]; }", true),

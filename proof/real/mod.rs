@@ -8,7 +8,7 @@ mod applier;
 pub mod build;
 mod cases;
 mod client;
-mod cluster;
+pub mod cluster;
 mod gitops;
 mod platform;
 pub mod prometheus;

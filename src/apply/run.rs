@@ -100,7 +100,7 @@ impl Run<'_> {
             self.carry_out(&course, route, snapshot, &mut history).inspect_err(|_| history.end(Outcome::Stopped))?;
             let last_line = match &route.ending {
                 _ if options.is_dry_run && !route.tasks.is_empty() => "dry run: nothing has been changed",
-                Ending::Complete => "complete",
+                Ending::Complete => self.completion(),
                 Ending::ChooseAgain => continue,
                 Ending::Stays(reason) if route.tasks.is_empty() => &format!("there is nothing to roll back: {reason}"),
                 Ending::Stays(reason) => reason,
@@ -140,10 +140,26 @@ impl Run<'_> {
         Ok(route)
     }
 
+    /// Returns the last line of a run that has applied everything. Unchanged values start no Job, so Kafka may have drifted.
+    fn completion(&self) -> &'static str {
+        let Session { cluster, console, .. } = self.session;
+        if !self.goal.objects().iter().any(|object| observe::pod::is_watcher(&object.value)) {
+            return "complete";
+        }
+        match observe::lacking(cluster.kubectl, &cluster.namespace, &cluster.platform).unwrap_or_default().as_slice() {
+            [] => "complete",
+            all @ [first, ..] => {
+                all.iter().for_each(|problem| console.say(format!("warning: {}", problem.line())));
+                console.say(format!("  fix: {}", first.fix));
+                "complete, but Kafka lacks something that the values declare"
+            }
+        }
+    }
+
     /// Shows what `cpgen status` would find. It stops nothing, because the run may be the repair.
     fn show_health(&self) {
         let Session { cluster, console, .. } = self.session;
-        match observe::read(cluster.kubectl, &cluster.namespace, &cluster.platform) {
+        match observe::read(cluster.kubectl, &cluster.namespace, &cluster.platform, observe::Depth::Clients) {
             Ok(None) => {}
             Ok(Some(observation)) => console.say(observe::diagnose(&observation).summary().trim_end()),
             Err(error) => console.say(format!("health: unknown, because {error}")),

@@ -34,6 +34,9 @@ impl Aim {
 
     /// Adds the flags to a command line, if it reaches a cluster.
     pub fn command(&self, line: &str) -> String {
+        if let Some((first, others)) = line.split_once(" && ") {
+            return format!("{} && {}", self.command(first), self.command(others));
+        }
         let is_among = |starts: &[&str]| {
             starts
                 .iter()

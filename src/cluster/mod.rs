@@ -150,4 +150,6 @@ pub struct Outline {
     pub owners: Vec<String>,
     /// True for the default StorageClass or IngressClass.
     pub is_default: bool,
+    /// True if only a finalizer keeps it.
+    pub is_deleted: bool,
 }

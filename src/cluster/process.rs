@@ -23,7 +23,7 @@ use crate::manifest::json::{text, unpacked};
 const LIMIT: Duration = Duration::from_secs(300);
 
 /// Prints the name of each object with its keys, `*` for a default class, and `^UID` for each owner.
-const OUTLINES: &str = r#"-o=go-template={{define "one"}}{{.metadata.name}}{{range $key, $_ := .data}} {{$key}}{{end}}{{range $key, $_ := .binaryData}} {{$key}}{{end}}{{range $key, $value := .metadata.annotations}}{{if eq $key "storageclass.kubernetes.io/is-default-class" "ingressclass.kubernetes.io/is-default-class"}}{{if eq $value "true"}} *{{end}}{{end}}{{end}}{{range .metadata.ownerReferences}} ^{{.uid}}{{end}}{{"\n"}}{{end}}{{if .metadata.name}}{{template "one" .}}{{else}}{{range .items}}{{template "one" .}}{{end}}{{end}}"#;
+const OUTLINES: &str = r#"-o=go-template={{define "one"}}{{.metadata.name}}{{range $key, $_ := .data}} {{$key}}{{end}}{{range $key, $_ := .binaryData}} {{$key}}{{end}}{{range $key, $value := .metadata.annotations}}{{if eq $key "storageclass.kubernetes.io/is-default-class" "ingressclass.kubernetes.io/is-default-class"}}{{if eq $value "true"}} *{{end}}{{end}}{{end}}{{if .metadata.deletionTimestamp}} !{{end}}{{range .metadata.ownerReferences}} ^{{.uid}}{{end}}{{"\n"}}{{end}}{{if .metadata.name}}{{template "one" .}}{{else}}{{range .items}}{{template "one" .}}{{end}}{{end}}"#;
 
 /// The first kubectl with `delete --interactive`.
 const ASKS_FROM_MINOR: u32 = 29;
@@ -264,6 +264,7 @@ impl Kubectl for Process {
             outline.owners = outline.keys.iter().filter_map(|word| word.strip_prefix('^')).map(str::to_owned).collect();
             outline.keys.retain(|word| !word.starts_with('^'));
             outline.is_default = outline.keys.remove("*");
+            outline.is_deleted = outline.keys.remove("!");
             Some(outline)
         };
         Ok(self.run_in(namespace, &arguments, String::new())?.lines().filter_map(outline).collect())

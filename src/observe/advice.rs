@@ -1,103 +1,119 @@
 //! What to do about a cause that Kubernetes or a log names.
 
+use super::health::Kind;
+
 /// A cause that users meet often.
 pub struct Advice {
-    /// The `kind` of the problem in JSON.
-    pub kind: &'static str,
+    pub kind: Kind,
     /// The cause has all of these texts, in any case.
     signs: &'static [&'static str],
     pub fix: &'static str,
-    /// Empty if a look at the pod is the best next step.
+    /// Empty if a look at the pod is the best next step. `NAMESPACE` stands for that of the platform.
     pub next: &'static str,
 }
 
-const fn advice(kind: &'static str, signs: &'static [&'static str], fix: &'static str, next: &'static str) -> Advice {
+const fn advice(kind: Kind, signs: &'static [&'static str], fix: &'static str, next: &'static str) -> Advice {
     Advice { kind, signs, fix, next }
 }
 
-const REQUIREMENTS: &str = "cpgen show requirements";
 const CLASS: &str = "Correct the property that names this class, or add its jar. Then apply again.";
 const SECRET: &str = "Create the Secret with this key. The pod then starts by itself.";
 pub const GROW_DISK: &str = "Raise `size` of this disk in the values and apply them. Then shorten the retention.";
 const MAPPED_FILE: &str = "Java fails like this when the disk of a memory-mapped index is full. Raise `size` of the disk, and apply the values.";
+const FOREIGN_DISK: &str = "This pod has a volume of another cluster. Bind its own volume again, and keep the cluster id. An empty disk \
+                            would lose the records that only this pod has.";
+pub const OTHER_CLUSTER_ID: &str =
+    "All disks have the same other id. Set `kraft.clusterId` to the one after `but read`.";
+const OWNER: &str =
+    "The pod's user may not write to its volume. Correct the owner and mode of the files, or set `fsGroup`.";
 pub const MORE_MEMORY: &str = "Raise `resources.limits.memory`, or lower `heap`. Then apply again.";
 
 /// The first match counts.
 const ADVICE: &[Advice] = &[
-    advice("disk-full", &["no space left on device"], GROW_DISK, "cpgen explain KafkaDiskNearlyFull"),
-    advice("disk-full", &["disk quota exceeded"], GROW_DISK, "cpgen explain KafkaDiskNearlyFull"),
-    advice("disk-full", &["internalerror", "unsafe memory access"], MAPPED_FILE, "cpgen explain KafkaDiskNearlyFull"),
-    advice("out-of-memory", &["oomkilled"], MORE_MEMORY, ""),
+    advice(Kind::DiskFull, &["no space left on device"], GROW_DISK, "cpgen explain KafkaDiskNearlyFull"),
+    advice(Kind::DiskFull, &["disk quota exceeded"], GROW_DISK, "cpgen explain KafkaDiskNearlyFull"),
     advice(
-        "out-of-memory",
+        Kind::DiskFull,
+        &["internalerror", "unsafe memory access"],
+        MAPPED_FILE,
+        "cpgen explain KafkaDiskNearlyFull",
+    ),
+    advice(Kind::OutOfMemory, &["oomkilled"], MORE_MEMORY, ""),
+    advice(
+        Kind::OutOfMemory,
         &["outofmemoryerror"],
         "Raise `resources.limits.memory`; the heap follows it.",
         "cpgen explain KafkaHeapFull",
     ),
-    advice("missing-class", &["classnotfoundexception"], CLASS, ""),
-    advice("missing-class", &["noclassdeffounderror"], CLASS, ""),
-    advice("missing-class", &["class ", "could not be found"], CLASS, ""),
-    advice("missing-class", &["class ", "cannot be found"], CLASS, ""),
+    advice(Kind::MissingClass, &["classnotfoundexception"], CLASS, ""),
+    advice(Kind::MissingClass, &["noclassdeffounderror"], CLASS, ""),
+    advice(Kind::MissingClass, &["class ", "could not be found"], CLASS, ""),
+    advice(Kind::MissingClass, &["class ", "cannot be found"], CLASS, ""),
+    advice(Kind::MissingSecret, &["secret \"", "not found"], "Create the Secret. The pod then starts by itself.", ""),
+    advice(Kind::MissingSecret, &["non-existent secret key"], SECRET, ""),
+    advice(Kind::MissingSecret, &["couldn't find key", "in secret"], SECRET, ""),
     advice(
-        "missing-secret",
-        &["secret \"", "not found"],
-        "Create the Secret. The pod then starts by itself.",
-        REQUIREMENTS,
-    ),
-    advice("missing-secret", &["non-existent secret key"], SECRET, REQUIREMENTS),
-    advice("missing-secret", &["couldn't find key", "in secret"], SECRET, REQUIREMENTS),
-    advice(
-        "missing-configmap",
+        Kind::MissingConfigmap,
         &["configmap \"", "not found"],
         "Apply the values again, or create the ConfigMap.",
-        REQUIREMENTS,
+        "",
     ),
     advice(
-        "missing-storage-class",
+        Kind::MissingStorageClass,
         &["storageclass", "not found"],
         "Create the StorageClass. An existing PVC cannot move to another class.",
         "kubectl get storageclass",
     ),
     advice(
-        "missing-priority-class",
+        Kind::MissingPriorityClass,
         &["no priorityclass"],
         "Create the PriorityClass, or name another one.",
         "kubectl get priorityclass",
     ),
     advice(
-        "unschedulable",
+        Kind::Unschedulable,
         &["unbound", "persistentvolumeclaim"],
         "A PVC has no volume. Check its StorageClass, or set `class` for the disk.",
         "kubectl get storageclass",
     ),
-    advice("unschedulable", &["insufficient "], "Lower `resources`, or add nodes.", "cpgen show resources"),
-    advice("unschedulable", &["anti-affinity"], "Add nodes, or relax `placement.hosts`.", ""),
+    advice(Kind::Unschedulable, &["insufficient "], "Lower `resources`, or add nodes.", "kubectl describe nodes"),
+    advice(Kind::Unschedulable, &["anti-affinity"], "Add nodes, or relax `placement.hosts`.", ""),
     advice(
-        "unschedulable",
+        Kind::Unschedulable,
         &["topology spread"],
         "Add nodes in the zone that has too few, or relax `placement.zones`.",
         "",
     ),
-    advice("unschedulable", &["node affinity/selector"], "Correct `placement`, or label the nodes.", ""),
+    advice(Kind::Unschedulable, &["node affinity/selector"], "Correct `placement`, or label the nodes.", ""),
     advice(
-        "image",
+        Kind::Image,
         &["image", "pull"],
         "Correct the image, or set `images.registry` and `images.pullSecrets`.",
-        "cpgen show images",
-    ),
-    advice("quota", &["exceeded quota"], "Raise the ResourceQuota, or lower `resources`.", "cpgen show resources"),
-    advice(
-        "cluster-id",
-        &["invalid cluster.id"],
-        "The disk belongs to another cluster. Set `kraft.clusterId` to the id that the log shows after `but read`.",
         "",
     ),
     advice(
-        "configuration",
-        &["configexception"],
-        "Correct the property, or apply the previous values again.",
-        "cpgen show values --origin",
+        Kind::Quota,
+        &["exceeded quota"],
+        "Raise the ResourceQuota, or lower `resources`.",
+        "kubectl describe quota -n NAMESPACE",
     ),
+    advice(
+        Kind::Quota,
+        &["failed quota"],
+        "Set `resources`, or add a LimitRange.",
+        "kubectl describe quota -n NAMESPACE",
+    ),
+    advice(
+        Kind::MissingServiceAccount,
+        &["serviceaccount \"", "not found"],
+        "Apply the values again, or create it.",
+        "",
+    ),
+    advice(Kind::ClusterId, &["invalid cluster.id"], FOREIGN_DISK, ""),
+    advice(Kind::ClusterId, &["inconsistentclusterid"], FOREIGN_DISK, ""),
+    advice(Kind::DiskPermission, &["accessdeniedexception", "/var/lib/"], OWNER, ""),
+    advice(Kind::DiskPermission, &["permission denied", "/var/lib/"], OWNER, ""),
+    advice(Kind::Configuration, &["configexception"], "Correct the property, or apply the previous values again.", ""),
 ];
 
 pub fn about(cause: &str) -> Option<&'static Advice> {

@@ -26,7 +26,11 @@ pub enum Trouble {
     /// Its start script waits for other pods.
     Waits,
     NotReady,
+    /// It checks its logs after an unclean shutdown.
+    Recovers,
     Stops,
+    /// Its containers have ended, and a finalizer keeps it.
+    Held,
 }
 
 #[derive(Clone, Debug)]
@@ -79,6 +83,11 @@ pub fn of_pod(pod: &Value, evidence: &Evidence) -> Cause {
 
 fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
     if pod::is_stopping(pod) {
+        let finalizers = Vec::from_iter(items(&pod["metadata"], "finalizers").filter_map(Value::as_str));
+        // The kubelet sets the grace period to zero when it is done with a pod.
+        if pod["metadata"]["deletionGracePeriodSeconds"] == 0 && !finalizers.is_empty() && pod::is_server(pod) {
+            return (Trouble::Held, format!("it waits for the finalizer {}", finalizers.join(", ")));
+        }
         return (Trouble::Stops, of_stop(pod, evidence));
     }
     let is_unscheduled = |condition: &&Value| condition["type"] == "PodScheduled" && condition["status"] == "False";
@@ -111,6 +120,9 @@ fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
             (None, Some(warning)) => (Trouble::CannotStart, warning.to_owned()),
             (None, None) => (Trouble::NotReady, "its container is being created".to_owned()),
         };
+    }
+    if let Some(progress) = log.known().and_then(|log| log::recovery(log)) {
+        return (Trouble::Recovers, progress);
     }
     if let Some(awaited) = log.known().and_then(|log| log::awaited(log)) {
         return (Trouble::Waits, awaited);

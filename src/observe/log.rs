@@ -97,6 +97,32 @@ pub fn awaited(log: &str) -> Option<String> {
     rest.iter().all(|entry| entry.level.is_empty()).then(|| lines.join(" "))
 }
 
+/// Says how far a broker is with the recovery of its logs, unless it is done or has shut down cleanly.
+pub fn recovery(log: &str) -> Option<String> {
+    let is_unclean = log.contains("Recovering unflushed segment") || log.contains("no clean shutdown file was found");
+    let is_done =
+        |line: &str| line.contains(" logs in ") && line.contains("Loaded ") || line.contains("Logs loading complete");
+    if !is_unclean || log.lines().any(is_done) {
+        return None;
+    }
+    // `Completed load of Log(...) with 1 segments in 9ms (7/50 completed in /var/lib/kafka/disk0)`
+    let counts =
+        log.lines().rev().find_map(|line| line.rsplit_once(" completed in ")?.0.rsplit_once('(')?.1.split_once('/'));
+    let progress = counts
+        .map_or("no partition is done yet".to_owned(), |(done, all)| format!("{done} of {all} partitions are done"));
+    Some(format!("log recovery after an unclean shutdown: {progress}"))
+}
+
+/// Returns the first difference that a drift report names, and the number of the others.
+pub fn drift(log: &str) -> Option<String> {
+    let mut differences = log.lines().filter(|line| line.contains(": would "));
+    let first = differences.next()?;
+    Some(match differences.count() {
+        0 => first.to_owned(),
+        others => format!("{first}, and {others} more"),
+    })
+}
+
 /// Returns the latest line in which provisioning says that an entry waits or has failed.
 pub fn latest_obstacle(log: &str) -> Option<&str> {
     log.lines().rfind(|line| line.contains(" waits: ") || line.contains("FAILED"))

@@ -8,6 +8,8 @@ mod cause;
 mod certificate;
 pub(crate) mod health;
 pub(crate) mod history;
+pub(crate) mod limits;
+mod listener;
 mod log;
 mod metrics;
 pub(crate) mod owner;
@@ -17,16 +19,21 @@ pub(crate) mod record;
 pub(crate) mod roll;
 pub(crate) mod rollout;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
+use certificate::Certificate;
 pub(crate) use health::{Health, Verdict, diagnose};
+use listener::{Advertised, Templates};
 use metrics::Metrics;
+use read::surroundings::Surroundings;
+pub(crate) use read::watcher::topic_configs;
 pub(crate) use read::{
-    MetadataLevel, Partitions, Scope, metadata_level, partitions, pods, read, read_all, reason, warnings,
+    Depth, MetadataLevel, Partitions, Scope, lacking, metadata_level, partitions, pods, read, read_all, reason,
+    warnings,
 };
 
 /// Something that was read, or the reason why it could not be.
@@ -105,6 +112,24 @@ pub(crate) struct Observation {
     pub settings: Fact<BTreeMap<(String, String), String>>,
     /// The number of controllers that Kafka's nodes are configured with.
     pub voters: Option<usize>,
+    /// The Ready pods that have answered neither another pod nor themselves.
+    pub frozen: BTreeSet<String>,
+    /// `None` below [`Depth::Clients`].
+    pub surroundings: Option<Surroundings>,
+    /// What brokers advertise, by the name of their StatefulSet.
+    pub templates: BTreeMap<String, Templates>,
+    /// Attempts to connect: by the broker that has dialled its own name, or by the key of a barrier.
+    pub dials: BTreeMap<String, Dial>,
+    /// The flags with which Kafka's tools log in from the container of a broker.
+    pub tool_login: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Dial {
+    Open,
+    Refused(u64),
+    /// The name is unknown, or packets are dropped.
+    Unanswered,
 }
 
 /// What explains a problem. It is read only if there is one.
@@ -125,9 +150,42 @@ pub(crate) struct Interior {
     pub disks: BTreeMap<String, (u64, u64)>,
     /// When each mounted certificate expires, in seconds since 1970, by `SECRET/KEY`.
     pub certificates: BTreeMap<String, Fact<i64>>,
+    /// The first certificate of each chain, by `SECRET/KEY`.
+    pub leaves: BTreeMap<String, Certificate>,
+    /// Why the pod has not loaded a renewed certificate, by the prefix of its properties.
+    pub refusals: BTreeMap<String, String>,
 }
 
 impl Observation {
+    /// True if a pod is Ready, and not frozen.
+    fn is_up(&self, pod: &Value) -> bool {
+        pod::is_ready(pod) && !self.frozen.contains(pod::name(pod))
+    }
+
+    fn templates(&self, broker: &Value) -> Option<&Templates> {
+        self.templates.get(pod::stem(broker))
+    }
+
+    fn advertised(&self, broker: &Value) -> Vec<Advertised> {
+        self.templates(broker).map(|templates| templates.of(broker)).unwrap_or_default()
+    }
+
+    fn stored_record(&self) -> Option<&Value> {
+        self.record.known()?.as_ref()
+    }
+
+    fn has_recorded_values(&self) -> bool {
+        self.stored_record().is_some() && self.stage().is_none()
+    }
+
+    fn stage(&self) -> Option<&str> {
+        record::stage(self.stored_record()?)
+    }
+
+    fn lock_holder(&self) -> Option<&str> {
+        self.lock.known()?.as_ref().filter(|lease| !record::is_expired(lease, self.time)).map(record::holder)
+    }
+
     fn reading(&self, pod: &Value) -> Option<&Metrics> {
         self.readings.get(pod::name(pod))?.known()
     }

@@ -12,6 +12,14 @@ use crate::manifest::json::text;
 /// The components on which the others depend, each after those that it waits for.
 const FOUNDATION: [&str; 3] = ["zookeeper", "kraft", "kafka"];
 
+/// The ports that only monitoring and the members of a quorum or cluster use.
+pub const OWN_PORTS: [&str; 7] = ["metrics", "jolokia", "workers", "peer", "election", "quorum", "controller"];
+
+/// Returns the name of a pod without its ordinal.
+pub fn stem(pod: &Value) -> &str {
+    name(pod).rsplit_once('-').map_or("", |(stem, _)| stem)
+}
+
 pub fn name(object: &Value) -> &str {
     text(object, "/metadata/name")
 }
@@ -78,6 +86,19 @@ pub fn port(pod: &Value, name: &str) -> Option<u64> {
     items(main(pod), "ports").find(|port| port["name"] == name)?["containerPort"].as_u64()
 }
 
+/// Returns the name and number of each port of the main container that clients use.
+pub fn client_ports(pod: &Value) -> Vec<(&str, u64)> {
+    let ports =
+        items(main(pod), "ports").filter_map(|port| Some((port["name"].as_str()?, port["containerPort"].as_u64()?)));
+    ports.filter(|(name, _)| !OWN_PORTS.contains(name)).collect()
+}
+
+/// True for a provisioning watcher, or its Deployment.
+pub fn is_watcher(object: &Value) -> bool {
+    use crate::model::component::provisioning::{COMPONENT, WATCHER};
+    component(object) == COMPONENT.name && label(object, "app.kubernetes.io/component") == WATCHER
+}
+
 /// Returns the tag of the main image.
 pub fn version(pod: &Value) -> &str {
     let image = text(main(pod), "/image");
@@ -142,21 +163,30 @@ pub struct CertificateFile {
 /// Returns the certificates that the main container mounts, by `SECRET/KEY`. Each file has the name of its property.
 pub fn certificates(pod: &Value) -> BTreeMap<String, CertificateFile> {
     let mut files = BTreeMap::new();
-    for (folder, volume) in mounts(pod) {
-        for secret in items(&volume["projected"], "sources").map(|source| &source["secret"]) {
-            for item in items(secret, "items") {
-                let path = text(item, "/path");
-                let is_trust = path.ends_with("truststore.location") || path.ends_with("truststore.certificates");
-                if is_trust || path.ends_with("certificate.chain") {
-                    let key = format!("{}/{}", text(secret, "/name"), text(item, "/key"));
-                    let file =
-                        files.entry(key).or_insert(CertificateFile { path: format!("{folder}/{path}"), is_trust });
-                    file.is_trust &= is_trust;
-                }
-            }
+    for (key, folder, path) in secret_files(pod) {
+        let is_trust = path.ends_with("truststore.location") || path.ends_with("truststore.certificates");
+        if is_trust || path.ends_with("certificate.chain") {
+            let file = files.entry(key).or_insert(CertificateFile { path: format!("{folder}/{path}"), is_trust });
+            file.is_trust &= is_trust;
         }
     }
     files
+}
+
+/// Returns the pod's own certificates: the prefix of each property, and `SECRET/KEY`.
+pub fn chains(pod: &Value) -> Vec<(&str, String)> {
+    let files = secret_files(pod).map(|(key, _, path)| (path.rsplit('/').next().unwrap_or(path), key));
+    files.filter_map(|(file, key)| Some((file.strip_suffix("ssl.keystore.certificate.chain")?, key))).collect()
+}
+
+/// Iterates over the mounted keys of Secrets: `SECRET/KEY`, the mount path, and the path below it.
+fn secret_files(pod: &Value) -> impl Iterator<Item = (String, &str, &str)> {
+    mounts(pod).flat_map(|(folder, volume)| {
+        items(&volume["projected"], "sources").map(|source| &source["secret"]).flat_map(move |secret| {
+            let key = |item| format!("{}/{}", text(secret, "/name"), text(item, "/key"));
+            items(secret, "items").map(move |item| (key(item), folder, text(item, "/path")))
+        })
+    })
 }
 
 /// Returns the mount path of each volume of the main container.

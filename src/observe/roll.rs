@@ -1,13 +1,13 @@
 //! Which pod of a restart is next, and whether the platform can do without it.
 
+use kube_verdict::admission::selected;
 use serde_json::Value;
 
+use super::health::Kind;
 use super::health::quorum::Quorum;
+use super::limits::CONTROLLER_LAG_RECORDS;
 use super::rollout::pods_of;
 use super::{Fact, Health, Observation, pod};
-
-/// A follower is some records behind whenever it is asked.
-const MOST_LAG: u64 = 50;
 
 /// Returns the servers that a word names: a pod, a workload, or a component. Without a word, all.
 pub fn chosen<'o>(observation: &'o Observation, word: Option<&str>) -> Vec<&'o Value> {
@@ -84,16 +84,19 @@ pub fn obstacle(observation: &Observation, health: &Health, like: &Value) -> Opt
 
 /// True if no eviction of a pod can succeed: it has several disruption budgets, or one that needs all its pods.
 pub fn is_never_evicted(pod: &Value, budgets: &[Value]) -> bool {
-    let covers = |budget: &&Value| {
-        let selector = &budget["spec"]["selector"];
-        selector.is_object() && selector["matchLabels"].is_null()
-            || !pods_of(budget, std::slice::from_ref(pod)).is_empty()
-    };
-    match Vec::from_iter(budgets.iter().filter(covers))[..] {
+    match Vec::from_iter(covering(budgets, pod))[..] {
         [] => false,
         [only] => only["status"]["desiredHealthy"].as_u64() >= only["status"]["expectedPods"].as_u64().max(Some(1)),
         _ => true,
     }
+}
+
+/// Iterates over the disruption budgets of a pod.
+pub fn covering<'b>(budgets: &'b [Value], pod: &Value) -> impl Iterator<Item = &'b Value> {
+    let selector = |budget: &'b Value| &budget["spec"]["selector"];
+    budgets
+        .iter()
+        .filter(move |budget| selector(budget).is_object() && selected(selector(budget), &pod["metadata"]["labels"]))
 }
 
 fn of_quorum(name: &str, quorum: &Fact<Quorum>) -> Option<String> {
@@ -103,7 +106,7 @@ fn of_quorum(name: &str, quorum: &Fact<Quorum>) -> Option<String> {
         Fact::Known(Quorum { running, members, .. }) if running < members => {
             Some(format!("{running} of {members} members of {name} run"))
         }
-        Fact::Known(Quorum { lag: Some(lag), .. }) if *lag > MOST_LAG => {
+        Fact::Known(Quorum { lag: Some(lag), .. }) if *lag > CONTROLLER_LAG_RECORDS => {
             Some(format!("a member of {name} is {lag} records behind"))
         }
         Fact::Known(_) => None,
@@ -121,7 +124,7 @@ fn of_partitions(health: &Health) -> Option<String> {
         .brokers
         .iter()
         .find_map(|broker| Some(format!("{} does not report its ISRs: {}", broker.pod, broker.load.reason()?)));
-    let is_of_broker = |kind: &str| ["broker-state", "broker-fenced", "controller-behind"].contains(&kind);
+    let is_of_broker = |kind: Kind| [Kind::BrokerState, Kind::BrokerFenced, Kind::ControllerBehind].contains(&kind);
     let problem = health.findings.problems.iter().find(|problem| is_of_broker(problem.kind));
     let counts = [(&kafka.offline, "offline"), (&kafka.under_replicated, "under-replicated")];
     counts.into_iter().find_map(count).or(silent).or(problem.map(|problem| problem.headline()))

@@ -109,7 +109,7 @@ fn a_missing_secret_is_named_once_for_all_pods() {
     assert!(site.first_problem().starts_with("missing-secret: CreateContainerConfigError: couldn't find key a"));
 }
 
-fn pend(site: &mut Site, pod: &str, message: &str) {
+pub fn pend(site: &mut Site, pod: &str, message: &str) {
     let condition = json!({ "type": "PodScheduled", "status": "False", "message": message });
     site.object(pod)["status"] = json!({ "phase": "Pending", "conditions": [condition] });
 }
@@ -170,7 +170,7 @@ fn with_all_of_kafka_down_no_pod_is_entered() {
         .flat_map(|ordinal| ["kafka", "kraft"].map(|set| format!("orders-{set}-{ordinal}")))
         .for_each(|pod| site.crash(&pod, MISSING_CLASS));
     let platform = site.json(1);
-    assert_eq!(platform["problems"][1]["subjects"].as_array().unwrap().len(), 6, "{platform:#}");
+    assert_eq!(platform["problems"][0]["subjects"].as_array().unwrap().len(), 6, "{platform:#}");
     assert_eq!(platform["kafka"]["underReplicated"], json!({ "unknown": "no broker runs" }));
     assert!(!site.calls().iter().any(|call| call.starts_with("exec")));
 }
@@ -207,7 +207,7 @@ fn a_broker_that_stops_says_when_it_waits_for_a_controller() {
     assert!(problems.contains("Kafka waits for a controller to approve"), "{problems}");
 }
 
-fn with_connect(more: &str) -> Site {
+pub fn with_connect(more: &str) -> Site {
     Site::of(&format!("{KAFKA}connect: {{ replicas: 2 }}\n{more}"))
 }
 
@@ -253,7 +253,7 @@ fn a_failed_query_is_named() {
     assert_eq!(site.first_problem(), "query-failed: a.BException: topic is gone");
 }
 
-fn job(name: &str, day: u32, condition: &str) -> Value {
+pub fn job(name: &str, day: u32, condition: &str) -> Value {
     let labels = json!({ "cpgen.dev/platform": "orders", "app.kubernetes.io/name": "provisioning" });
     json!({
         "kind": "Job",

@@ -97,15 +97,22 @@ fn with_zookeeper_both_leaders_and_the_throttles_are_read() {
     assert_eq!(site.first_problem(), "quorum-lost: 3 of 3 servers run, but they have not elected a leader");
 }
 
-/// Returns a private key and a certificate that ends in so many days.
-fn certificate(days: i64) -> String {
-    let (key, mut params) = (rcgen::KeyPair::generate().unwrap(), rcgen::CertificateParams::default());
+/// Returns a private key and a certificate for all of the platform that ends in so many days.
+pub fn certificate(days: i64) -> String {
+    let of_pods =
+        "*.orders-kafka-headless.streaming.svc.cluster.local *.orders-kraft-headless.streaming.svc.cluster.local";
+    certificate_for(&format!("{of_pods} *.streaming.svc.cluster.local"), days)
+}
+
+pub fn certificate_for(names: &str, days: i64) -> String {
+    let names = Vec::from_iter(names.split(' ').map(str::to_owned));
+    let (key, mut params) = (rcgen::KeyPair::generate().unwrap(), rcgen::CertificateParams::new(names).unwrap());
     params.not_after = time::OffsetDateTime::now_utc() + time::Duration::hours(days * 24 + 12);
     key.serialize_pem() + &params.self_signed(&key).unwrap().pem()
 }
 
 /// Writes the certificates that pods mount. `content` gets the Secret and its key.
-fn mount(site: &Site, content: impl Fn(&str) -> String) {
+pub fn mount(site: &Site, content: impl Fn(&str) -> String) {
     let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
     for pod in site.objects.iter().filter(|object| object["kind"] == "Pod") {
         let sources =
@@ -208,7 +215,7 @@ fn the_owner_is_named() {
             "Argo CD Application team/shop",
         ),
         (&instance, &none, "argocd-controller", "Argo CD Application shop"),
-        (&instance, &helm, "kubectl", "not Flux, Argo CD or Helm"),
+        (&instance, &helm, "kubectl", "field manager kubectl"),
         (&json!({ "app.kubernetes.io/managed-by": "Helm" }), &helm, "helm", "Helm release streaming/old"),
     ] {
         let mut site = kafka();

@@ -10,13 +10,22 @@ fi
 case $1 in
   config) printf streaming ;;
   version) echo '{"serverVersion": {"gitVersion": "v1.34.0", "minor": "34"}}' ;;
-  get) cat "lists/${2%%[.,]*}" ;;
+  get) if [[ $* == *go-template* ]]; then cat "outlines/$2"; else cat "lists/${2%%[.,]*}"; fi ;;
   logs) { [[ $* == *--previous* ]] && cat "pods/$2/previous" || cat "pods/$2/log" || true; } 2>/dev/null ;;
   exec)
     root=$PWD/pods/$2
     while [ "$1" != -- ]; do shift; done
     shift
     for folder in /tmp/ /etc/cpgen/ /var/lib/; do set -- "${@//$folder/@ROOT@$folder}"; done
+    # A watcher has always inspected Kafka a moment ago.
+    [ "${*: -1}" != fresh ] || set -- "${@:1:$#-1}" latest
+    # The names of pods are the loopback address, or nothing if DNS is down.
+    address=$(cat address 2>/dev/null || echo 127.0.0.1)
+    dial='^(dial [^ ]+ )[^ ]+\.svc( .*)'
+    for word; do
+      [[ $word =~ $dial ]] && word=${BASH_REMATCH[1]}$address${BASH_REMATCH[2]}
+      set -- "${@:2}" "$word"
+    done
     PATH=$PWD/coreutils "${@//@ROOT@/$root}"
     ;;
   *) echo "status has called: kubectl $*" >&2 && exit 1 ;;

@@ -3,6 +3,9 @@
 
 mod causes;
 mod facts;
+mod faults;
+pub mod limits;
+mod next;
 mod passwords;
 mod peer;
 mod report;
@@ -22,6 +25,9 @@ schemaRegistry: { enabled: false }
 restProxy: { enabled: false }
 ksql: { enabled: false }
 ";
+
+const EXPOSED: &str =
+    "kafka: { listeners: { external: { expose: { nodePort: { first: 31090, advertise: { hostIP: {} } } } } }, ";
 
 fn kafka() -> Site {
     Site::of(&format!("{KAFKA}connect: {{ enabled: false }}"))
@@ -49,9 +55,9 @@ fn thirty_pods_take_no_more_calls_than_six() {
     let small = kafka();
     insta::assert_snapshot!(large.screen(0));
     small.screen(0);
-    assert_eq!((large.calls().len(), small.calls().len()), (3, 5), "{:?}", large.calls());
+    assert_eq!((large.calls().len(), small.calls().len()), (5, 7), "{:?}", large.calls());
     assert_eq!(large.run(&["-A", "--all-disks"]).code, 0);
-    assert_eq!(large.calls().len(), 2 + 30);
+    assert_eq!(large.calls().len(), 4 + 30);
 }
 
 #[test]
@@ -76,6 +82,52 @@ fn what_may_not_be_read_is_never_healthy() {
             site.screen(1);
         }
     }
+}
+
+#[test]
+fn what_an_older_role_or_watcher_does_not_show_is_not_checked() {
+    let mut site = Site::of(&format!("{KAFKA}connect: {{ enabled: false }}\ntopics: {{ payments: {{}} }}"));
+    site.delete("Service", "orders-kafka");
+    let kinds = "services endpointslices.discovery.k8s.io ingresses.networking.k8s.io networkpolicies.networking.k8s.io \
+                 poddisruptionbudgets.policy resourcequotas limitranges serviceaccounts";
+    kinds.split(' ').for_each(|kind| site.forbid("get-service", "list", kind));
+    site.around.retain(|object| object["kind"] == "ConfigMap");
+    let screen = site.screen(0);
+    let last = screen.rsplit("\n\n").next().unwrap().split_whitespace().collect::<Vec<_>>().join(" ");
+    for unchecked in ["Services (you may not list services)", "of cpgen 0.3 or older", "nodes, PVs"] {
+        assert!(last.starts_with("not checked: ") && last.contains(unchecked), "{screen}");
+    }
+    assert!(!screen.contains("warning"), "{screen}");
+}
+
+#[test]
+fn no_preset_has_a_warning() {
+    for preset in ["default", "enterprise", "laptop", "production", "secure", "tweets", "zookeeper"] {
+        let site = Site::of(&std::fs::read_to_string(project(&format!("values/{preset}.yaml"))).unwrap());
+        facts::mount(&site, |_| facts::certificate(300));
+        let run = site.run(&["-n", "streaming", "-o", "json"]);
+        let platform = &serde_json::from_str::<Value>(&run.stdout).expect(&run.stderr)["platforms"][0];
+        assert_eq!([&platform["problems"], &platform["warnings"]], [&json!([]); 2], "{preset}");
+    }
+}
+
+#[test]
+fn a_roll_or_a_drain_shows_only_the_pod_that_is_away() {
+    let mut site = Site::of(&format!("{KAFKA}connect: {{ enabled: false }}").replace("kafka: { ", EXPOSED));
+    let kinds = |site: &Site| {
+        let platform = site.json(1);
+        let all = ["problems", "warnings"].into_iter().flat_map(|list| platform[list].as_array().unwrap().clone());
+        Vec::from_iter(all.map(|finding| finding["kind"].as_str().unwrap().to_owned())).join(" ")
+    };
+    site.other("PodDisruptionBudget", "orders-kafka")["status"] = json!({ "disruptionsAllowed": 0 });
+    site.object("orders-kafka-1")["metadata"]["deletionTimestamp"] = json!("2026-01-01T00:00:00Z");
+    assert_eq!(kinds(&site), "stopping");
+    assert!(site.screen(1).contains("wait for PodDisruptionBudget orders-kafka"));
+    site.object("orders-kafka-1")["metadata"]["deletionTimestamp"].take();
+    site.fail("orders-kafka-1", json!({ "running": {} }), json!({}));
+    assert_eq!(kinds(&site), "not-ready");
+    site.delete("Pod", "orders-kafka-1");
+    assert_eq!(kinds(&site), "missing-pods");
 }
 
 #[test]
@@ -105,13 +157,13 @@ fn an_external_kafka_is_not_judged() {
 
 #[test]
 fn platforms_of_earlier_releases_are_read() {
-    for release in ["b263353", "e6a9441"] {
+    for release in ["b263353", "e6a9441", "9df425b4", "6764a5bd"] {
         for kind in ["kraft", "zookeeper"] {
             let manifests =
                 std::fs::read_to_string(project(&format!("tests/releases/{release}/manifests/{kind}.yaml"))).unwrap();
             let run = Site::of_manifests(Folder::new(), &manifests).run(&["-A", "-o", "json"]);
             let platform = &serde_json::from_str::<Value>(&run.stdout).expect(&run.stderr)["platforms"][0];
-            assert_eq!(platform["problems"], json!([]), "{release} {kind}");
+            assert_eq!([&platform["problems"], &platform["warnings"]], [&json!([]); 2], "{release} {kind}");
             assert!(
                 platform["quorum"]["leader"].is_string() && platform["kafka"]["underReplicated"] == 0,
                 "{platform:#}"

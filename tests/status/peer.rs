@@ -19,6 +19,8 @@ pub struct Answers {
     pub znodes: Vec<u8>,
     /// Beginnings of paths that get no reply.
     pub ignored: Vec<&'static str>,
+    /// It accepts connections, and neither answers nor closes them.
+    pub is_frozen: bool,
 }
 
 /// Serves the answers until the tests end, and returns the port.
@@ -26,7 +28,12 @@ pub fn serve(answers: &Arc<Mutex<Answers>>) -> u16 {
     let (listener, answers) = (TcpListener::bind("127.0.0.1:0").unwrap(), answers.clone());
     let port = listener.local_addr().unwrap().port();
     std::thread::spawn(move || {
+        let mut unanswered = Vec::new();
         for mut stream in listener.incoming().flatten() {
+            if answers.lock().unwrap().is_frozen {
+                unanswered.push(stream);
+                continue;
+            }
             let request = request(&mut stream);
             // The script may have given up.
             stream.write_all(&reply(&answers.lock().unwrap(), &request)).ok();

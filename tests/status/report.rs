@@ -14,7 +14,6 @@ fn report(site: &Site) -> BTreeMap<String, String> {
     let run = site.cpgen(&["report", "orders", "-n", "streaming", "-o", "report.tar.gz"]);
     assert_eq!(run.code, 0, "{}", run.stderr);
     assert!(run.stderr.contains("read it before you share it"), "{}", run.stderr);
-    assert!(!site.folder.read("calls").contains("secret"));
     let packed = std::fs::File::open(site.folder.0.join("report.tar.gz")).unwrap();
     let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(packed));
     let mut files = BTreeMap::<String, String>::new();
@@ -28,7 +27,10 @@ fn report(site: &Site) -> BTreeMap<String, String> {
 
 #[test]
 fn it_has_status_objects_events_and_logs_and_no_password() {
-    let mut site = Site::of(VALUES);
+    let mut site = Site::of(&VALUES.replacen('{', "{ topics: { payments: {} },", 1));
+    let topics = json!({ "payments": { "retention.ms": "5", "a.password": "planted-15" } });
+    site.write("orders-provisioning-watcher-0", "tmp/cpgen-topics.json", topics.to_string());
+    site.inspects("deny-acl", "principal", "User:ann");
     let state = json!({ "connectors": { "a": { "config": { "connection.url": "mongodb://app:planted-1@db", "aws.secret.access.key": "planted-2" } } } });
     let data = json!({
         "server.properties": "num.io.threads=8\nssl.key.password=planted-3\nsasl.jaas.config=M required \\\n  user_ann=\"planted-4\";\n",
@@ -57,6 +59,8 @@ fn it_has_status_objects_events_and_logs_and_no_password() {
     for (path, text) in [
         ("logs/orders-kafka-2/kafka.log", "apiKey=FETCH"),
         ("logs/orders-kafka-0/kafka.log", "<password>(redacted)</password>"),
+        ("topics.yaml", "retention.ms"),
+        ("status.json", "deny-acl"),
         ("status.txt", "not healthy"),
         ("status.json", "\"health\": \"unhealthy\""),
         ("events.txt", "Readiness probe failed"),

@@ -12,7 +12,7 @@ use super::peer::{Answers, serve};
 use crate::support::binary::{Folder, Run, finish};
 
 /// All that the script may run in a pod.
-const PROGRAMS: [&str; 9] = ["bash", "cat", "cut", "od", "stat", "tail", "timeout", "tr", "wc"];
+const PROGRAMS: [&str; 10] = ["bash", "cat", "cut", "od", "sleep", "stat", "tail", "timeout", "tr", "wc"];
 
 /// A `df` that reads the file `usage` on the disk.
 const DF: &str = "#!/bin/bash\necho 'Used Avail'\ncat \"${!#}/usage\" 2>/dev/null || echo '1073741824 9663676416'\n";
@@ -22,6 +22,8 @@ pub const METADATA: &str = "var/lib/kafka/disk0/logs/__cluster_metadata-0";
 pub struct Site {
     pub folder: Folder,
     pub objects: Vec<Value>,
+    /// Services, ConfigMaps, Secrets and all else that is no workload, pod or PVC.
+    pub around: Vec<Value>,
     pub events: Vec<Value>,
     /// The record and the Lease.
     pub kept: Vec<Value>,
@@ -29,12 +31,15 @@ pub struct Site {
 }
 
 impl Site {
-    /// Renders values for the platform `orders`.
     pub fn of(values: &str) -> Site {
-        let folder = Folder::with(&[("values.yaml", values)]);
-        let rendered = folder.run(&["render", "--name", "orders", "-n", "streaming"]);
-        assert_eq!(rendered.code, 0, "{}", rendered.stderr);
-        Site::of_manifests(folder, &rendered.stdout)
+        Site::of_manifests(Folder::with(&[("values.yaml", values)]), &Site::rendered(values))
+    }
+
+    /// Renders values for the platform `orders`.
+    pub fn rendered(values: &str) -> String {
+        let run = Folder::with(&[("values.yaml", values)]).run(&["render", "--name", "orders", "-n", "streaming"]);
+        assert_eq!(run.code, 0, "{}", run.stderr);
+        run.stdout
     }
 
     pub fn of_manifests(folder: Folder, manifests: &str) -> Site {
@@ -47,14 +52,27 @@ impl Site {
                 ["/usr/bin", "/bin"].map(|bin| Path::new(bin).join(program)).into_iter().find(|path| path.exists());
             symlink(found.unwrap(), folder.0.join("coreutils").join(program)).unwrap();
         }
-        let mut site =
-            Site { folder, objects: Vec::new(), events: Vec::new(), kept: Vec::new(), answers: BTreeMap::new() };
-        for document in serde_yaml::Deserializer::from_str(manifests) {
-            let object = Value::deserialize(document).unwrap();
-            if object["kind"] == "StatefulSet" || object["kind"] == "Deployment" {
-                site.start(object);
+        let all = serde_yaml::Deserializer::from_str(manifests).map(|document| Value::deserialize(document).unwrap());
+        let (workloads, mut around): (Vec<Value>, Vec<Value>) =
+            all.partition(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment");
+        for object in &mut around {
+            object["metadata"]["namespace"] = json!("streaming");
+            if object["kind"] == "Service" && object["spec"]["type"].is_null() {
+                object["spec"]["type"] = json!("ClusterIP");
+            }
+            if object["spec"]["type"] == "LoadBalancer" {
+                object["status"] = json!({ "loadBalancer": { "ingress": [{ "ip": "192.0.2.1" }] } });
             }
         }
+        around.push(json!({ "kind": "ServiceAccount", "metadata": { "name": "default" } }));
+        let mut secrets = BTreeMap::new();
+        workloads.iter().for_each(|workload| add_secrets(workload, &mut secrets));
+        around.extend(
+            secrets.iter().map(|(name, data)| json!({ "kind": "Secret", "metadata": { "name": name }, "data": data })),
+        );
+        let (objects, events, kept, answers) = Default::default();
+        let mut site = Site { folder, objects, around, events, kept, answers };
+        workloads.into_iter().for_each(|workload| site.start(workload));
         site.elect();
         site
     }
@@ -72,12 +90,27 @@ impl Site {
             pod["metadata"]["uid"] = json!(name);
             pod["metadata"]["namespace"] = json!("streaming");
             pod["metadata"]["ownerReferences"] = json!([{ "kind": creator, "name": workload["metadata"]["name"] }]);
+            pod["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] = json!(name);
+            pod["spec"]["subdomain"] = workload["spec"]["serviceName"].clone();
+            for volume in pod["spec"]["volumes"].as_array().unwrap().iter().filter(|_| component(&pod) == "kafka") {
+                let is_mounted =
+                    |map: &&Value| map["kind"] == "ConfigMap" && map["metadata"]["name"] == volume["configMap"]["name"];
+                for (file, text) in
+                    self.around.iter().filter(is_mounted).filter_map(|map| map["data"].as_object()).flatten()
+                {
+                    self.write(
+                        &name,
+                        &format!("etc/cpgen/{}/{file}", volume["name"].as_str().unwrap()),
+                        text.as_str().unwrap(),
+                    );
+                }
+            }
             for template in workload["spec"]["volumeClaimTemplates"].as_array().into_iter().flatten() {
                 let claim = format!("{}-{name}", self::name(template));
                 let volume = json!({ "name": self::name(template), "persistentVolumeClaim": { "claimName": claim } });
                 pod["spec"]["volumes"].as_array_mut().unwrap().push(volume);
                 let metadata = json!({ "name": claim, "namespace": "streaming", "labels": workload["spec"]["selector"]["matchLabels"] });
-                self.objects.push(json!({ "kind": "PersistentVolumeClaim", "metadata": metadata, "status": { "capacity": { "storage": "10Gi" } } }));
+                self.objects.push(json!({ "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": { "volumeName": format!("pv-{claim}") }, "status": { "capacity": { "storage": "10Gi" } } }));
             }
             let answers = Arc::new(Mutex::new(healthy(&pod, ordinal)));
             let (port, container) = (serve(&answers), &mut pod["spec"]["containers"][0]);
@@ -87,7 +120,7 @@ impl Site {
                 .flatten()
                 .for_each(|entry| entry["containerPort"] = json!(port));
             let status = json!({ "name": container["name"], "ready": true, "state": { "running": {} } });
-            pod["status"] = json!({ "phase": "Running", "podIP": "127.0.0.1", "conditions": [{ "type": "Ready", "status": "True" }], "containerStatuses": [status] });
+            pod["status"] = json!({ "phase": "Running", "podIP": "127.0.0.1", "hostIP": "192.0.2.7", "conditions": [{ "type": "Ready", "status": "True" }], "containerStatuses": [status] });
             for disk in [METADATA.to_owned(), METADATA.replace("disk0", "metadata")] {
                 self.write(&name, &format!("{disk}/00000000000000000000.log"), "");
             }
@@ -132,6 +165,20 @@ impl Site {
         self.objects.iter_mut().find(|object| name(object) == wanted).unwrap_or_else(|| panic!("no {wanted}"))
     }
 
+    /// Returns an object that is no workload, pod or PVC.
+    pub fn other(&mut self, kind: &str, wanted: &str) -> &mut Value {
+        let found = self.around.iter_mut().find(|object| object["kind"] == kind && name(object) == wanted);
+        found.unwrap_or_else(|| panic!("no {kind} {wanted}"))
+    }
+
+    pub fn delete(&mut self, kind: &str, wanted: &str) {
+        let count = self.objects.len() + self.around.len();
+        for list in [&mut self.objects, &mut self.around] {
+            list.retain(|object| object["kind"] != kind || name(object) != wanted);
+        }
+        assert_eq!(self.objects.len() + self.around.len() + 1, count, "no {kind} {wanted}");
+    }
+
     /// Writes a file of a pod. `log` is its log.
     pub fn write(&self, pod: &str, path: &str, content: impl AsRef<[u8]>) {
         self.folder.write(&format!("pods/{pod}/{path}"), content);
@@ -157,13 +204,22 @@ impl Site {
         self.events.push(json!({ "kind": "Event", "involvedObject": about, "message": message, "lastTimestamp": "2026-01-01T00:00:00Z" }));
     }
 
+    /// Lets the watcher publish a finding.
+    pub fn inspects(&self, kind: &str, r#type: &str, name: &str) {
+        let found = json!([{ "kind": kind, "type": r#type, "name": name, "text": "a=b" }]);
+        let inspection =
+            json!({ "format": 1, "time": time::OffsetDateTime::now_utc().unix_timestamp(), "found": found });
+        self.write("orders-provisioning-watcher-0", "tmp/cpgen-findings.json", inspection.to_string());
+    }
+
     /// Lets a call such as `exec` or `get-configmap` fail for lack of a right.
     pub fn forbid(&self, call: &str, verb: &str, resource: &str) {
         let plural = resource.split('.').next().unwrap();
         let line = format!(
             "Error from server (Forbidden): {resource} is forbidden: User \"ann\" cannot {verb} resource \"{plural}\" in API group \"\" in the namespace \"streaming\"\n"
         );
-        self.folder.write(&format!("errors/{call}"), line);
+        let file = format!("errors/{call}");
+        self.folder.write(&file, if self.folder.has(&file) { self.folder.read(&file) + &line } else { line });
     }
 
     /// Runs `cpgen status`.
@@ -175,9 +231,23 @@ impl Site {
         let is_labelled = |object: &&Value| object["metadata"]["labels"]["cpgen.dev/platform"].is_string();
         let labelled: Vec<Value> = self.objects.iter().filter(is_labelled).cloned().collect();
         let of_pods: Vec<Value> = self.objects.iter().filter(|object| !is_labelled(object)).cloned().collect();
-        for (first_kind, items) in
-            [("statefulset", &labelled), ("pod", &of_pods), ("event", &self.events), ("configmap", &self.kept)]
-        {
+        let of_kind = |kind: &str| Vec::from_iter(self.around.iter().filter(|object| object["kind"] == kind));
+        for kind in ["ConfigMap", "Secret"] {
+            let lines: String = of_kind(kind).into_iter().map(outline).collect();
+            self.folder.write(&format!("outlines/{}", kind.to_lowercase()), lines);
+        }
+        let listed = Vec::from_iter(self.around.iter().filter(|object| object["data"].is_null()).cloned());
+        let carried =
+            Vec::from_iter(self.around.iter().filter(|object| name(object).ends_with("-rendered-values")).cloned());
+        let claims = Vec::from_iter(of_pods.iter().filter(|object| object["kind"] == "PersistentVolumeClaim").cloned());
+        for (first_kind, items) in [
+            ("statefulset", &labelled),
+            ("pod", &of_pods),
+            ("event", &self.events),
+            ("configmap", &self.kept),
+            ("service", &listed),
+            ("--ignore-not-found", &[carried, claims].concat()),
+        ] {
             self.folder.write(&format!("lists/{first_kind}"), json!({ "kind": "List", "items": items }).to_string());
         }
         self.folder.write("calls", "");
@@ -212,8 +282,29 @@ impl Site {
     }
 }
 
-fn name(object: &Value) -> &str {
+pub fn name(object: &Value) -> &str {
     object["metadata"]["name"].as_str().unwrap()
+}
+
+/// Returns what kubectl prints of a ConfigMap or Secret.
+fn outline(object: &Value) -> String {
+    let keys = ["data", "binaryData"].into_iter().filter_map(|part| object[part].as_object()).flatten();
+    let mark = if object["metadata"]["deletionTimestamp"].is_string() { " !" } else { "" };
+    format!("{}{}{mark}\n", name(object), keys.map(|(key, _)| format!(" {key}")).collect::<String>())
+}
+
+/// Adds the Secrets and keys that a part of a workload names.
+fn add_secrets(part: &Value, secrets: &mut BTreeMap<String, BTreeMap<String, String>>) {
+    for source in [&part["secret"], &part["secretKeyRef"], &part["secretRef"]].into_iter().filter(|one| one.is_object())
+    {
+        let keys =
+            source["items"].as_array().into_iter().flatten().chain([source]).filter_map(|item| item["key"].as_str());
+        let name = source["name"].as_str().or(source["secretName"].as_str()).unwrap();
+        secrets.entry(name.to_owned()).or_default().extend(keys.map(|key| (key.to_owned(), String::new())));
+    }
+    let children =
+        part.as_array().into_iter().flatten().chain(part.as_object().into_iter().flat_map(|map| map.values()));
+    children.for_each(|child| add_secrets(child, secrets));
 }
 
 fn component(pod: &Value) -> &str {

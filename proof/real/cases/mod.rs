@@ -18,6 +18,7 @@ mod failover;
 mod gitops;
 mod growing;
 mod helm;
+mod incidents;
 mod judging;
 mod migrating;
 mod misfortune;
@@ -158,6 +159,7 @@ pub const CASES: &[&[Case]] = &[
     tiering::CASES,
     confluent::CASES,
     status::CASES,
+    incidents::CASES,
     failover::CASES,
     backup::CASES,
     bitnami::CASES,

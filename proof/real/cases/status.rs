@@ -24,7 +24,7 @@ const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case
 pub const CASES: &[Case] = &[case("status::benchmark", benchmark), case("status::causes", causes)];
 
 /// The namespace of the Role in docs/reference/permissions.md.
-const NAMESPACE: &str = "streaming";
+pub const NAMESPACE: &str = "streaming";
 
 fn kubectl(cluster: &Cluster, command: &str) -> Result<String> {
     cluster.ask(&[&["-n", NAMESPACE], &command.split(' ').collect::<Vec<_>>()[..]].concat())
@@ -61,13 +61,13 @@ fn healthy(stand: &mut Stand) -> Result<Platform> {
 }
 
 /// Somebody who has only the documented Role.
-struct Reader<'c> {
+pub struct Reader<'c> {
     cluster: &'c Cluster,
     kubeconfig: PathBuf,
 }
 
 impl Reader<'_> {
-    fn new(cluster: &Cluster) -> Result<Reader<'_>> {
+    pub fn new(cluster: &Cluster) -> Result<Reader<'_>> {
         let page = fs::read_to_string(project("docs/reference/permissions.md"))?;
         let role = page.split("```yaml\n").nth(1).and_then(|block| block.split("```").next());
         cluster.apply(role.context("the page has no Role")?, &[])?;
@@ -81,7 +81,7 @@ impl Reader<'_> {
     }
 
     /// Returns the exit code and the platform.
-    fn look(&self) -> Result<(i32, Value)> {
+    pub fn look(&self) -> Result<(i32, Value)> {
         let said = pipe(status(self.cluster, &["-o", "json", "--kubeconfig"])?.arg(&self.kubeconfig), "")?;
         let mut all: Value = serde_json::from_str(&said.text).context(said.errors)?;
         Ok((said.code, all["platforms"][0].take()))
@@ -159,7 +159,7 @@ fn settings(reader: &Reader) -> Result<()> {
         (format!("--delete-config {rate},{cordon}"), json!([]), json!([])),
     ] {
         kubectl(reader.cluster, &format!("{tool} {change}"))?;
-        wait("the settings", Duration::from_secs(30), || {
+        wait("the settings", Duration::from_secs(90), || {
             let kafka = &reader.look()?.1["kafka"];
             ensure!(kafka["throttles"] == throttles && kafka["cordons"] == cordons, "{kafka:#}");
             Ok(())

@@ -14,7 +14,7 @@ use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
 use crate::cluster::ObjectRef;
 use crate::manifest::Object;
-use crate::observe::{self, Verdict, pod, roll};
+use crate::observe::{self, pod, roll};
 use crate::overview::referenced;
 use crate::plan::{Transition, of_id};
 
@@ -30,7 +30,7 @@ pub fn decide(word: Option<&str>, standing: &Standing, inputs: Inputs) -> Result
     }
     roll::sort(&mut pods, &health);
     let mut decision = Decision { heading: vec![health.summary()], ..Decision::empty(standing) };
-    if health.verdict != Verdict::Healthy {
+    if health.forbids_restart() {
         let text = "the platform is not healthy, and a restart can make that worse; if you accept, brokers and controllers still wait for the ISRs and the quorum";
         decision.objections.push(Objection::new(RiskName::UNHEALTHY, text));
     }

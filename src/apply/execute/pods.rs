@@ -61,7 +61,8 @@ pub fn restart(waiter: &Waiter, chosen: &[Value], may_stop: &mut MayStop) -> Res
             }
         }
         let gone = || Error::Stopped(format!("somebody has removed the platform {}", cluster.platform));
-        let observation = observe::read(cluster.kubectl, &cluster.namespace, &cluster.platform)?.ok_or_else(gone)?;
+        let observation = observe::read(cluster.kubectl, &cluster.namespace, &cluster.platform, observe::Depth::Pods)?
+            .ok_or_else(gone)?;
         let health = observe::diagnose(&observation);
         let mut pods: Vec<&Value> = observation.pods.iter().filter(|pod| remaining.contains(uid(pod))).collect();
         roll::sort(&mut pods, &health);

@@ -95,7 +95,7 @@ impl Connection<'_> {
         snapshot.add(self.get(&Vec::from_iter(names.difference(&known).cloned()))?, needs.wanted);
         let Connection { kubectl, namespace, platform, .. } = self;
         if needs.health {
-            snapshot.health = observe::read(*kubectl, namespace, platform)?.map(Arc::new);
+            snapshot.health = observe::read(*kubectl, namespace, platform, observe::Depth::Clients)?.map(Arc::new);
         }
         if needs.surroundings {
             snapshot.pods = observe::pods(*kubectl, namespace, platform)?;

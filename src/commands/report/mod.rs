@@ -77,13 +77,19 @@ pub fn run(args: &Report, output: &mut Output) -> Result<(), Failure> {
 
 impl Material {
     fn read(&mut self, kubectl: &dyn Kubectl, namespace: &str, platform: &str) {
-        match observe::read(kubectl, namespace, platform) {
+        match observe::read(kubectl, namespace, platform, observe::Depth::Clients) {
             Ok(None) => {}
             Ok(Some(observation)) => {
                 let health = observe::diagnose(&observation);
                 self.gaps.extend(health.findings.unknown.iter().map(|gap| format!("status: {}", gap.headline())));
                 self.status = json!(health);
                 self.texts.insert("status.txt".to_owned(), screen::draw(&health, false));
+                match observe::topic_configs(kubectl, namespace, &observation.pods) {
+                    observe::Fact::Known(topics) => {
+                        yaml::write(&topics, self.texts.entry("topics.yaml".to_owned()).or_default());
+                    }
+                    observe::Fact::Unknown(reason) => self.gaps.push(format!("topic configs: {reason}")),
+                }
                 // The pods and PVCs of a takeover lack the label.
                 self.add(observation.pods.into_iter().chain(observation.claims));
             }

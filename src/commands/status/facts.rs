@@ -46,7 +46,15 @@ pub fn lines(health: &Health) -> Vec<(&'static str, String)> {
     });
     lines.push(("apply", format!("{stage}; {lock}")));
     let owners = Vec::from_iter(health.owners.iter().map(ToString::to_string));
-    lines.push(("owner", if owners.is_empty() { "not Flux, Argo CD or Helm".to_owned() } else { listed(&owners) }));
+    let owner = match (owners.is_empty(), health.managers.is_empty()) {
+        (false, _) => listed(&owners),
+        (true, false) => format!("field manager {}", listed(&health.managers)),
+        (true, true) => "not Flux, Argo CD or Helm".to_owned(),
+    };
+    lines.push(("owner", owner));
+    if !health.exhausted_budgets.is_empty() {
+        lines.push(("drains", format!("wait for PodDisruptionBudget {}", listed(&health.exhausted_budgets))));
+    }
     lines
 }
 

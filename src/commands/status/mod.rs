@@ -12,7 +12,7 @@ use serde_json::json;
 use super::{Failure, Output};
 use crate::cli::{Status, StatusFormat};
 use crate::cluster::{self, Aim, ErrorKind, Kubectl, Process, Target};
-use crate::observe::{self, Health, Scope, Verdict};
+use crate::observe::{self, Depth, Health, Scope, Verdict};
 
 /// The version of the JSON. New fields do not change it.
 const FORMAT: u32 = 1;
@@ -34,8 +34,7 @@ pub fn run(args: &Status, output: &mut Output) -> Result<(), Failure> {
     let scope = Scope {
         namespace: namespace.as_deref(),
         platform: args.name.as_deref(),
-        reads_all_disks: args.all_disks,
-        only_lists: false,
+        depth: if args.all_disks { Depth::AllDisks } else { Depth::Clients },
     };
     let look = || Ok(observe::read_all(&kubectl, scope)?.iter().map(observe::diagnose).collect());
     let mut platforms: Vec<Health> = if args.wait { wait(look, args.timeout) } else { look() }.map_err(failure)?;

@@ -47,6 +47,7 @@ pub fn draw(health: &Health, has_colour: bool) -> String {
     screen.problems("problem: ", RED, &health.findings.problems, MOST_PROBLEMS);
     screen.problems("warning: ", YELLOW, &health.findings.warnings, MOST_WARNINGS);
     screen.gaps(&health.findings.unknown);
+    screen.unchecked(&health.findings.not_checked);
     screen.text
 }
 
@@ -147,6 +148,14 @@ impl Screen {
         }
     }
 
+    /// The last gap is always the same, and needs no reason.
+    fn unchecked(&mut self, gaps: &[Gap]) {
+        let Some((usual, others)) = gaps.split_last() else { return };
+        let reasoned = others.iter().map(|gap| format!("{} ({})", gap.facts.join(", "), gap.reason));
+        self.text.push('\n');
+        self.paragraph("not checked: ", "", &Vec::from_iter(reasoned.chain([usual.facts.join(", ")])).join("; "));
+    }
+
     fn gaps(&mut self, gaps: &[Gap]) {
         if !gaps.is_empty() {
             self.text.push('\n');
@@ -169,9 +178,10 @@ fn extremes(brokers: &[Broker]) -> Vec<&Broker> {
     shown
 }
 
-/// Returns the name of an object without that of its platform. Of a long one it keeps the end, which has the ordinal.
+/// Returns a name that fits. Of a long one it drops that of the platform, and then the beginning.
 fn short(health: &Health, name: &str, most: usize) -> String {
-    let name = visible(name.strip_prefix(&format!("{}-", health.name)).unwrap_or(name));
+    let own = name.strip_prefix(&format!("{}-", health.name)).filter(|_| name.chars().count() > most);
+    let name = visible(&own.map_or(name.to_owned(), |own| format!("…{own}")));
     match name.chars().count().checked_sub(most) {
         Some(excess @ 1..) => format!("…{}", String::from_iter(name.chars().skip(excess + 1))),
         _ => name,

@@ -115,10 +115,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         let enabled = main.enabled && own.enabled;
         let Some(kafka) = enabled.then(|| client_kafka(context, &section, findings)).flatten() else { continue };
         super::derived::check_cluster(context, &section, !own.clusters.is_empty(), findings);
-        let group = own.group_id.clone().unwrap_or_else(|| match (context.release(), cluster) {
-            (Some(release), None) => release.to_string(),
-            _ => context.name(&COMPONENT, cluster),
-        });
+        let group = group_id(context, own, cluster);
         if kafka.external && own.group_id.is_none() {
             let sentence = "another platform on the external Kafka could use the same group id";
             let path = [&section[..], &["groupId"]].concat();
@@ -138,6 +135,33 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         instances.push(instance(context, own, cluster, section, &group, kafka, findings));
     }
     instances
+}
+
+fn group_id(context: &Context, own: &Connect, cluster: Option<&str>) -> String {
+    own.group_id.clone().unwrap_or_else(|| match (context.release(), cluster) {
+        (Some(release), None) => release.to_string(),
+        _ => context.name(&COMPONENT, cluster),
+    })
+}
+
+/// Returns `config`, `offset` and `status`, each with the topic that a cluster has for it unless `config` names another.
+fn default_topics(context: &Context, cluster: Option<&str>, group: &str) -> [(&'static str, String); 3] {
+    let objects = context.name(&COMPONENT, cluster);
+    [("config", "configs"), ("offset", "offsets"), ("status", "status")].map(|(store, name)| {
+        (store, if context.keeps_chart() { format!("{objects}-{store}") } else { format!("{group}-{name}") })
+    })
+}
+
+/// Returns the topics in which the clusters keep their state.
+pub(crate) fn topics(context: &Context) -> Vec<String> {
+    let main = &context.values.connect;
+    let mut all = Vec::new();
+    for (cluster, own) in clusters(main, &main.clusters).filter(|(_, own)| main.enabled && own.enabled) {
+        for (store, topic) in default_topics(context, cluster, &group_id(context, own, cluster)) {
+            all.push(own.config.get(&format!("{store}.storage.topic")).cloned().unwrap_or(topic));
+        }
+    }
+    all
 }
 
 fn instance<'a>(
@@ -227,7 +251,6 @@ const LISTENER: &str = "listeners.https.";
 pub(crate) const CONVERTERS: [&str; 2] = ["key.converter", "value.converter"];
 
 fn properties(context: &Context, plan: &InstancePlan, group: &str, kafka: &Kafka, http: HttpSecurity) -> Properties {
-    let objects = context.name(&COMPONENT, plan.cluster);
     let mut plugins = vec!["/usr/share/java", "/usr/share/confluent-hub-components"];
     if context.version(&plan.workload.version).minor() >= FILE_STREAM {
         plugins.push("/usr/share/filestream-connectors");
@@ -251,8 +274,7 @@ fn properties(context: &Context, plan: &InstancePlan, group: &str, kafka: &Kafka
         properties.set("rest.extension.classes", extension);
     }
     kafka.security.properties(COMPONENT.client_prefixes, &mut properties);
-    for (topic, name) in [("config", "configs"), ("offset", "offsets"), ("status", "status")] {
-        let stored = if context.keeps_chart() { format!("{objects}-{topic}") } else { format!("{group}-{name}") };
+    for (topic, stored) in default_topics(context, plan.cluster, group) {
         properties
             .set(&format!("{topic}.storage.topic"), stored)
             .set(&format!("{topic}.storage.replication.factor"), kafka.replication());

@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::quorum::{has_pods, silence};
-use super::{Findings, Problem};
+use super::{Findings, Kind, Problem};
 use crate::observe::metrics::{CONNECTOR_STATE, Metrics, Sample, TASK_STATE};
 use crate::observe::{Fact, Observation, log, pod};
 
@@ -145,7 +145,7 @@ pub fn connectors(observation: &Observation, findings: &mut Findings) -> Option<
         }
     }
     for (name, cause) in &failed {
-        let problem = Problem::new("connector-failed", &format!("connector {name}"), "failed").cause(cause);
+        let problem = Problem::new(Kind::ConnectorFailed, &format!("connector {name}"), "failed").cause(cause);
         findings.problem(problem.fix("Remove the cause, and restart the connector.").runbook("ConnectTaskFailed"));
     }
     Some(tally(all.len(), failed.into_keys().collect(), reason))
@@ -166,7 +166,7 @@ pub fn queries(observation: &Observation, findings: &mut Findings) -> Option<Fac
     for (pod, reading) in servers {
         all.extend(reading.samples(&format!("{QUERY}_error_status")).iter().map(|query| query.label("ksql_query")));
         for id in failed_queries(reading).into_iter().filter(|id| failed.insert((*id).to_owned())) {
-            let problem = Problem::new("query-failed", &format!("query {id}"), "failed");
+            let problem = Problem::new(Kind::QueryFailed, &format!("query {id}"), "failed");
             findings.problem(problem.cause(&logged_cause(observation, pod, &[id])).runbook("KsqlQueryFailed"));
         }
     }
@@ -189,7 +189,7 @@ pub fn mirrors(observation: &Observation, findings: &mut Findings) -> Vec<Mirror
             Some(false) => {
                 let cause =
                     log_of(observation, pod).lines().rev().find_map(|line| line.strip_prefix("Measuring fails: "));
-                let problem = Problem::new("mirror-unreachable", &subject, "its lag cannot be measured");
+                let problem = Problem::new(Kind::MirrorUnreachable, &subject, "its lag cannot be measured");
                 findings.problem(problem.cause(cause.unwrap_or_default()).runbook("MirrorUnreachable"));
                 Fact::Unknown("its source or target does not answer".to_owned())
             }
@@ -197,12 +197,12 @@ pub fn mirrors(observation: &Observation, findings: &mut Findings) -> Vec<Mirror
         };
         if let Some(stall) = reading.and_then(|reading| reading.samples("cpgen_mirror_stalled_offset").first()) {
             let (partition, cause) = (stall.label("partition"), stall.label("cause"));
-            let problem = Problem::new("mirror-stalled", &subject, "has a failed task")
+            let problem = Problem::new(Kind::MirrorStalled, &subject, "has a failed task")
                 .cause(&format!("the record of {partition} at offset {} {cause}", stall.value));
             findings.problem(problem.runbook("MirrorCopyBehind"));
         }
         if let Some((age, rpo)) = oldest.zip(rpo_seconds).filter(|(age, rpo)| age.value as u64 > *rpo) {
-            let problem = Problem::new("mirror-behind", &subject, format!("misses its RPO of {rpo} s"));
+            let problem = Problem::new(Kind::MirrorBehind, &subject, format!("misses its RPO of {rpo} s"));
             let cause =
                 format!("records of topic {} have been waiting to be copied for {} s", age.label("topic"), age.value);
             findings.problem(problem.cause(&cause).runbook("MirrorCopyBehind"));

@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::quorum::{Quorum, has_pods, silence};
-use super::{Findings, Problem, listed};
+use super::{Findings, Kind, Layer, Problem, listed};
 use crate::observe::metrics::{IS_ACTIVE, Metrics};
 use crate::observe::read::POD;
 use crate::observe::{Fact, Observation, pod};
@@ -16,6 +16,7 @@ pub(in crate::observe) const LOG_SIZE: &str = "kafka_log_log_size";
 pub(super) const OFFLINE_DISKS: &str = "kafka_log_logmanager_offlinelogdirectorycount";
 const STATE: &str = "kafka_server_kafkaserver_brokerstate";
 const LEADERS: &str = "kafka_server_replicamanager_leadercount";
+const LATE_TRANSACTIONS: &str = "kafka_server_replicamanager_partitionswithlatetransactionscount";
 const CORDON: &str = "cordoned.log.dirs";
 
 #[derive(Debug, Serialize)]
@@ -68,11 +69,12 @@ pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Fin
     let pods: Vec<&Value> = observation.servers().filter(is_broker).collect();
     let brokers: Vec<Broker> = pods.iter().map(|pod| broker(observation, pod, findings)).collect();
     let down: Vec<String> =
-        pods.iter().filter(|pod| !pod::is_ready(pod)).map(|pod| pod::name(pod).to_owned()).collect();
+        pods.iter().filter(|pod| !observation.is_up(pod)).map(|pod| pod::name(pod).to_owned()).collect();
     let unread = observation.unread.get(POD).cloned();
     if pods.is_empty() && unread.is_none() {
-        let problem = Problem::new("missing-pods", "kafka", "no broker has a pod");
-        findings.problem(problem.fix("Apply the values again.").runbook("KafkaPodsMissing"));
+        let problem = Problem::new(Kind::MissingPods, "kafka", "no broker has a pod");
+        findings.of(Layer::Nodes).problem(problem.fix("Apply the values again.").runbook("KafkaPodsMissing"));
+        findings.of(Layer::Partitions);
     }
 
     let leader = quorum.and_then(|quorum| observation.readings.get(quorum.leader.as_ref()?)?.known());
@@ -88,7 +90,7 @@ pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Fin
     let mut of_brokers = |name: &str| {
         let count = |pod: &Value| observation.reading(pod)?.count(&format!("kafka_server_replicamanager_{name}"));
         let counts: Vec<u64> = pods.iter().filter_map(|pod| count(pod)).collect();
-        let silent: Vec<&&Value> = pods.iter().filter(|pod| pod::is_ready(pod) && count(pod).is_none()).collect();
+        let silent: Vec<&&Value> = pods.iter().filter(|pod| observation.is_up(pod) && count(pod).is_none()).collect();
         silent.iter().for_each(|pod| findings.gap(pod::name(pod), &silence(observation, pod)));
         // What some brokers count is a problem, whatever the others would add.
         match (counts.iter().fold(0, |sum: u64, count| sum.saturating_add(*count)), silent.first()) {
@@ -101,17 +103,28 @@ pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Fin
         ["underreplicatedpartitions", "underminisrpartitioncount", "reassigningpartitions"].map(&mut of_brokers);
 
     let cause = match (down.is_empty(), of_leader("fencedbrokercount")) {
-        (false, _) => format!("not Ready: {}", listed(&down)),
+        (false, _) => format!("down: {}", listed(&down)),
         (true, Some(fenced @ 1..)) => format!("the controller does not hear from {}", counted(fenced, "broker")),
         (true, _) => "all brokers run, so a replica is slow, or its disk has failed".to_owned(),
     };
     for (count, kind, text, alert) in [
-        (&offline, "offline-partitions", "offline, so nobody can read or write there", "KafkaPartitionsOffline"),
-        (&under_min_isr, "under-min-isr", "under min ISR, so writes with acks=all fail", "KafkaBelowMinInsyncReplicas"),
-        (&under_replicated, "under-replicated", "under-replicated", "KafkaReplicasBehind"),
+        (&offline, Kind::OfflinePartitions, "offline, so nobody can read or write there", "KafkaPartitionsOffline"),
+        (
+            &under_min_isr,
+            Kind::UnderMinIsr,
+            "under min ISR, so writes with acks=all fail",
+            "KafkaBelowMinInsyncReplicas",
+        ),
+        (&under_replicated, Kind::UnderReplicated, "under-replicated", "KafkaReplicasBehind"),
     ] {
         if let Fact::Known(count @ 1..) = count {
             findings.problem(Problem::new(kind, &counted(*count, "partition"), text).cause(&cause).runbook(alert));
+        }
+    }
+    for pod in &pods {
+        let late = observation.reading(pod).and_then(|reading| reading.count(LATE_TRANSACTIONS));
+        if let Some(late @ 1..) = late {
+            findings.problem(hanging_transactions(observation, pod, late));
         }
     }
     let ready = (pods.len() - down.len()) as u64;
@@ -119,7 +132,7 @@ pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Fin
     match (of_leader("activebrokercount"), of_leader("fencedbrokercount")) {
         (Some(active), _) if active < ready && is_counted => {
             let problem = Problem::new(
-                "broker-fenced",
+                Kind::BrokerFenced,
                 "brokers",
                 format!("{ready} are Ready, but the controller hears from {active}"),
             );
@@ -127,7 +140,7 @@ pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Fin
         }
         (_, Some(fenced)) if fenced > down.len() as u64 => {
             let warning = Problem::new(
-                "broker-fenced",
+                Kind::BrokerFenced,
                 &counted(fenced, "broker"),
                 "registered, but the controller gets no heartbeats",
             );
@@ -144,11 +157,23 @@ pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Fin
     Some(Kafka { brokers, partitions, offline, under_replicated, under_min_isr, moving, throttles, cordons })
 }
 
+fn hanging_transactions(observation: &Observation, broker: &Value, partitions: u64) -> Problem {
+    let arguments = format!("find-hanging --broker-id {}", pod::node_id(broker).unwrap_or_default());
+    Problem::new(
+        Kind::HangingTransaction,
+        pod::name(broker),
+        format!("a transaction hangs in {}", counted(partitions, "partition")),
+    )
+    .cause("it is older than `transaction.max.timeout.ms`, so nothing ends it, and `read_committed` consumers wait")
+    .fix("Abort it with `kafka-transactions abort`. Its records are then lost to those consumers.")
+    .next(super::declared::tool(observation, "kafka-transactions", &arguments))
+}
+
 fn broker(observation: &Observation, pod: &Value, findings: &mut Findings) -> Broker {
     let (name, reading) = (pod::name(pod), observation.reading(pod));
     let count = |series| reading?.count(series);
     if let Some(state) = count(STATE).filter(|state| *state != 3 && pod::is_ready(pod)) {
-        let problem = Problem::new("broker-state", name, "Ready, but does not serve clients");
+        let problem = Problem::new(Kind::BrokerState, name, "Ready, but does not serve clients");
         let logs = super::workloads::logs(observation, pod, pod::component(pod), false);
         findings.problem(problem.cause(&format!("its state is {state}, not 3 (running)")).next(logs));
     }

@@ -1,19 +1,36 @@
 //! Judges an observation: the facts that `cpgen status` shows, the problems, and what is unknown.
 //!
 //! A platform with a problem is unhealthy. One without a problem is healthy only if nothing is unknown. Warnings change neither.
+//!
+//! Besides pods and replicas, it asks three questions. Can a client get through (`services`, `network`, `tls`)? Would each pod
+//! come back (`comeback`)? Is Kafka as the values say (`declared`)?
 
 pub mod clients;
+mod comeback;
+mod declared;
+mod findings;
 pub mod kafka;
+mod kind;
+pub(super) mod network;
 pub mod quorum;
 pub mod runner;
+mod services;
 pub mod storage;
+mod tls;
 pub mod workloads;
+
+use std::collections::BTreeSet;
 
 use serde::Serialize;
 
 use super::owner::{self, Owner};
-use super::read::REFUSAL;
-use super::{Fact, Observation, advice, cause, record};
+use super::{Fact, Observation, record};
+pub(super) use declared::lacking;
+pub use findings::{Findings, Gap, Problem};
+pub use kind::{Kind, Layer};
+
+/// What no Role for one namespace can show.
+const BEYOND: [&str; 4] = ["nodes", "PVs", "admission", "clients outside"];
 
 /// In the order in which the verdict on one platform decides that on several.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -50,81 +67,25 @@ pub struct Health {
     pub stage: Fact<Option<String>>,
     pub lock: Fact<Option<String>>,
     pub owners: Vec<Owner>,
-}
-
-#[derive(Debug, Default, Serialize)]
-pub struct Findings {
-    /// Causes come before their effects.
-    pub problems: Vec<Problem>,
-    pub warnings: Vec<Problem>,
-    pub unknown: Vec<Gap>,
-}
-
-#[derive(Debug, Default, Serialize)]
-pub struct Problem {
-    pub kind: &'static str,
-    /// The pods, connectors or other things that have this problem.
-    pub subjects: Vec<String>,
-    /// What is wrong with them.
-    pub text: String,
-    pub cause: String,
-    pub fix: String,
-    /// The command to run next.
-    pub next: String,
-}
-
-/// Facts that are unknown for one reason.
-#[derive(Debug, Serialize)]
-pub struct Gap {
-    pub facts: Vec<String>,
-    pub reason: String,
-}
-
-impl Problem {
-    fn new(kind: &'static str, subject: &str, text: impl Into<String>) -> Problem {
-        Problem { kind, subjects: vec![subject.to_owned()], text: text.into(), ..Problem::default() }
-    }
-
-    fn cause(self, cause: &str) -> Problem {
-        Problem { cause: cause::shortened(cause), ..self }
-    }
-
-    fn fix(self, fix: &str) -> Problem {
-        Problem { fix: fix.to_owned(), ..self }
-    }
-
-    fn next(self, command: impl Into<String>) -> Problem {
-        Problem { next: command.into(), ..self }
-    }
-
-    /// Points to the runbook of an alert.
-    fn runbook(self, alert: &str) -> Problem {
-        self.next(format!("cpgen explain {alert}"))
-    }
-
-    /// Takes kind, fix and command from the advice about its cause, if there is any.
-    fn advised(self) -> Problem {
-        let Some(advice) = advice::about(&self.cause) else { return self };
-        let next = if advice.next.is_empty() { self.next.clone() } else { advice.next.to_owned() };
-        Problem { kind: advice.kind, ..self }.fix(advice.fix).next(next)
-    }
-
-    /// Returns `SUBJECTS: TEXT`.
-    pub fn headline(&self) -> String {
-        format!("{}: {}", listed(&self.subjects), self.text)
-    }
+    /// The field managers of the workloads.
+    pub managers: Vec<String>,
+    /// The PodDisruptionBudgets that allow no eviction now.
+    pub exhausted_budgets: Vec<String>,
 }
 
 impl Health {
+    /// True if a restart can make things worse. It checks by itself which objects its pods need, but not the quotas.
+    pub fn forbids_restart(&self) -> bool {
+        let is_harmless = |problem: &Problem| problem.layer.is_outside_pods() && problem.kind != Kind::Quota;
+        !self.findings.unknown.is_empty() || !self.findings.problems.iter().all(is_harmless)
+    }
+
     /// Returns the verdict and the first problems, one a line. The text may have control characters from the cluster.
     pub fn summary(&self) -> String {
         const MOST: usize = 3;
         let Findings { problems, unknown, .. } = &self.findings;
         let mut lines = vec![format!("health: {}", self.verdict.word())];
-        for problem in problems.iter().take(MOST) {
-            let separator = if problem.cause.is_empty() { "" } else { ": " };
-            lines.push(format!("  {}{separator}{}", problem.headline(), problem.cause));
-        }
+        lines.extend(problems.iter().take(MOST).map(|problem| format!("  {}", problem.line())));
         lines.extend(unknown.first().filter(|_| problems.is_empty()).map(|gap| format!("  {}", gap.headline())));
         if problems.len() > MOST {
             lines.push(format!("  {} more: `cpgen status {} -n {}`", problems.len() - MOST, self.name, self.namespace));
@@ -143,53 +104,6 @@ impl Verdict {
     }
 }
 
-impl Gap {
-    /// True if the user lacks a right.
-    pub fn is_refusal(&self) -> bool {
-        self.reason.starts_with(REFUSAL)
-    }
-
-    /// Returns `FACTS: REASON`.
-    pub fn headline(&self) -> String {
-        format!("{}: {}", listed(&self.facts), self.reason)
-    }
-}
-
-impl Findings {
-    fn problem(&mut self, problem: Problem) {
-        merge(&mut self.problems, problem);
-    }
-
-    fn warning(&mut self, warning: Problem) {
-        merge(&mut self.warnings, warning);
-    }
-
-    fn gap(&mut self, fact: impl Into<String>, reason: &str) {
-        let (fact, reason) = (fact.into(), cause::shortened(reason));
-        match self.unknown.iter_mut().find(|gap| gap.reason == reason) {
-            Some(gap) if gap.facts.contains(&fact) => {}
-            Some(gap) => gap.facts.push(fact),
-            None => self.unknown.push(Gap { facts: vec![fact], reason }),
-        }
-    }
-
-    /// Returns a fact, and notes it if it is unknown.
-    fn needed<T>(&mut self, name: &str, fact: Fact<T>) -> Fact<T> {
-        if let Some(reason) = fact.reason() {
-            self.gap(name, reason);
-        }
-        fact
-    }
-}
-
-/// Adds a problem, or only its subject if another has the same problem for the same cause.
-fn merge(list: &mut Vec<Problem>, new: Problem) {
-    match list.iter_mut().find(|old| (old.kind, &old.text, &old.cause) == (new.kind, &new.text, &new.cause)) {
-        Some(old) => old.subjects.extend(new.subjects),
-        None => list.push(new),
-    }
-}
-
 /// Returns the first names of a list, and the number of the others.
 pub fn listed(names: &[String]) -> String {
     const MOST: usize = 3;
@@ -204,19 +118,31 @@ pub fn diagnose(observation: &Observation) -> Health {
     for (kind, reason) in &observation.unread {
         findings.gap(format!("{}s", kind.split('.').next().unwrap_or(kind)), reason);
     }
-    let zookeeper = quorum::of_zookeeper(observation, &mut findings);
-    let quorum = quorum::of_controllers(observation, &mut findings);
-    let disks = storage::disks(observation, &mut findings);
-    let certificates = storage::certificates(observation, &mut findings);
+    let zookeeper = quorum::of_zookeeper(observation, findings.of(Layer::Quorum));
+    let quorum = quorum::of_controllers(observation, findings.of(Layer::Quorum));
+    let disks = storage::disks(observation, findings.of(Layer::Nodes));
+    let certificates = storage::certificates(observation, findings.of(Layer::Nodes));
     let components = workloads::components(observation, &mut findings);
-    let kafka = kafka::of(observation, quorum.as_ref().and_then(Fact::known), &mut findings);
-    let jobs = workloads::jobs(observation, &mut findings);
+    let kafka = kafka::of(observation, quorum.as_ref().and_then(Fact::known), findings.of(Layer::Partitions));
+    let jobs = workloads::jobs(observation, findings.of(Layer::Clients));
     let connectors = clients::connectors(observation, &mut findings);
     let queries = clients::queries(observation, &mut findings);
     let mirrors = clients::mirrors(observation, &mut findings);
     let (stage, lock) = progress(observation, &mut findings);
     runner::explain(observation, &mut findings);
-    findings.problems.sort_by_key(|problem| problem.kind == workloads::WAITING);
+    let has_running_job = jobs.known().is_none_or(|jobs| !jobs.running.is_empty());
+    if let Some(around) = &observation.surroundings {
+        comeback::judge(observation, around, findings.of(Layer::Objects));
+        services::judge(observation, around, &mut findings);
+        network::judge(observation, around, &mut findings);
+        tls::judge(observation, around, findings.of(Layer::Nodes));
+        declared::judge(observation, &around.inspections, findings.of(Layer::Content));
+        kafka.iter().for_each(|kafka| declared::throttles(observation, kafka, has_running_job, &mut findings));
+    }
+    BEYOND.iter().for_each(|check| findings.skip(check, "they are outside the namespace"));
+    findings.problems.sort_by_key(|problem| problem.layer);
+    findings.warnings.sort_by_key(|warning| warning.layer);
+    let managers = BTreeSet::from_iter(observation.workloads().flat_map(owner::managers));
     let verdict = match (findings.problems.is_empty(), findings.unknown.is_empty()) {
         (false, _) => Verdict::Unhealthy,
         (true, false) => Verdict::Unknown,
@@ -242,28 +168,32 @@ pub fn diagnose(observation: &Observation) -> Health {
         stage,
         lock,
         owners: owner::of(&observation.objects),
+        managers: managers.into_iter().map(str::to_owned).collect(),
+        exhausted_budgets: comeback::exhausted_budgets(observation),
     }
 }
 
 /// Returns the unfinished stage and the holder of the lock.
 fn progress(observation: &Observation, findings: &mut Findings) -> (Fact<Option<String>>, Fact<Option<String>>) {
-    let stage = observation.record.map(|record| record.as_ref().and_then(record::stage).map(str::to_owned));
-    let lock = observation.lock.map(|lease| {
-        let held = lease.as_ref().filter(|lease| !record::is_expired(lease, observation.time));
-        held.map(|lease| record::holder(lease).to_owned())
-    });
+    let stage = observation.record.map(|_| observation.stage().map(str::to_owned));
+    let lock = observation.lock.map(|_| observation.lock_holder().map(str::to_owned));
     if let (Fact::Known(Some(stage)), Fact::Known(None)) = (&stage, &lock) {
-        let stored = observation.record.known().and_then(Option::as_ref);
+        let stored = observation.stored_record();
         let (resume, forward) = (stored.and_then(record::resume), stored.and_then(record::forward));
-        let warning =
-            Problem::new("unfinished-plan", stage, "this stage is unfinished, and no `cpgen apply` is working on it");
+        let warning = Problem::new(
+            Kind::UnfinishedPlan,
+            stage,
+            "this stage is unfinished, and no `cpgen apply` is working on it",
+        );
         let fix = match forward {
             Some(forward) => {
                 &format!("Finish the rollback. If the older version does not start, go forward again: `{forward}`.")
             }
             None => "Run the `cpgen apply` that began the plan again, with the same values or folder.",
         };
-        findings.warning(warning.fix(fix).next(resume.unwrap_or_default()));
+        let Observation { platform, namespace, .. } = observation;
+        let look = format!("kubectl describe -n {namespace} configmap {}", record::name(platform));
+        findings.warning(warning.fix(fix).next(resume.map_or(look, str::to_owned)));
     }
     (findings.needed("the stage", stage), findings.needed("the lock", lock))
 }

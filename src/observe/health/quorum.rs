@@ -3,13 +3,11 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Findings, Problem, listed};
+use super::{Findings, Kind, Problem, listed};
+use crate::observe::limits::CONTROLLER_LAG_SECONDS;
 use crate::observe::metrics::{IS_ACTIVE, IS_ZOOKEEPER_LEADER, RAFT_OFFSET, ZOOKEEPER_OFFSET};
 use crate::observe::read::POD;
 use crate::observe::{Fact, Observation, pod};
-
-/// The default threshold of the alert KafkaControllerBehind.
-const MOST_LAG_MILLIS: u64 = 30_000;
 
 #[derive(Debug, Serialize)]
 pub struct Quorum {
@@ -68,13 +66,16 @@ pub fn of_controllers(observation: &Observation, findings: &mut Findings) -> Opt
         let lag = observation
             .reading(pod)
             .and_then(|reading| reading.count("kafka_controller_kafkacontroller_lastappliedrecordlagms"));
-        if let Some(lag) = lag.filter(|lag| *lag > MOST_LAG_MILLIS && pod::is_ready(pod) && !is_active(pod)) {
+        if let Some(lag) =
+            lag.filter(|lag| *lag > CONTROLLER_LAG_SECONDS * 1000 && pod::is_ready(pod) && !is_active(pod))
+        {
             // Without new records, as before metadata version 3.3, the age of the last one says nothing.
             let offset = |pod: &Value| observation.reading(pod).and_then(|reading| reading.count(RAFT_OFFSET));
             if observation.servers().filter(|pod| is_active(pod)).any(|leader| offset(leader) > offset(pod)) {
                 let text = format!("{} s behind the leader of the quorum", lag / 1000);
-                findings
-                    .problem(Problem::new("controller-behind", pod::name(pod), text).runbook("KafkaControllerBehind"));
+                findings.problem(
+                    Problem::new(Kind::ControllerBehind, pod::name(pod), text).runbook("KafkaControllerBehind"),
+                );
             }
         }
     }
@@ -117,7 +118,7 @@ fn elect(
     let count = |pod: &Value, series| observation.reading(pod)?.count(series);
     let (answering, silent): (Vec<&Value>, Vec<&Value>) =
         pods.iter().partition(|pod| count(pod, electorate.is_leader).is_some());
-    let (unknown, down): (Vec<&Value>, Vec<&Value>) = silent.iter().partition(|pod| pod::is_ready(pod));
+    let (unknown, down): (Vec<&Value>, Vec<&Value>) = silent.iter().partition(|pod| observation.is_up(pod));
     for pod in &unknown {
         findings.gap(pod::name(pod), &silence(observation, pod));
     }
@@ -135,7 +136,8 @@ fn elect(
     let absent: Vec<String> = down.iter().map(|pod| pod::name(pod).to_owned()).collect();
     let are_running = format!("{running} of {members} {} run", electorate.members);
     if leader.is_none() {
-        let problem = Problem::new("quorum-lost", electorate.subject, "no leader, so topics and leaders cannot change");
+        let problem =
+            Problem::new(Kind::QuorumLost, electorate.subject, "no leader, so topics and leaders cannot change");
         let problem = match (running >= needed, absent.is_empty()) {
             (true, _) => problem.cause(&format!("{are_running}, but they have not elected a leader")),
             (false, true) => problem
@@ -147,7 +149,7 @@ fn elect(
         };
         findings.problem(problem.runbook("KafkaNoController"));
     } else if pods.len().max(replicas as usize) < members {
-        let problem = Problem::new("missing-pods", electorate.subject, are_running);
+        let problem = Problem::new(Kind::MissingPods, electorate.subject, are_running);
         findings.problem(
             problem
                 .cause("the nodes are configured with more controllers than there are pods")

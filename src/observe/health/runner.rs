@@ -4,7 +4,7 @@ use kube_verdict::pod::items;
 use kube_verdict::source::shell_word;
 use serde_json::Value;
 
-use super::{Findings, Problem};
+use super::{Findings, Kind, Problem};
 use crate::manifest::is_runner;
 use crate::observe::owner::{self, Tool};
 use crate::observe::{Observation, pod, rollout};
@@ -27,10 +27,11 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
             explain_start(observation, job, problem);
         }
     }
-    let is_failure = |problem: &Problem| problem.kind == "job-failed" && is_of_runner(problem);
+    let is_failure = |problem: &Problem| problem.kind == Kind::JobFailed && is_of_runner(problem);
     let failure = findings.problems.iter().position(is_failure).map(|position| findings.problems.remove(position));
     let kept = jobs().find_map(|job| Some((pod::name(job), job["metadata"]["annotations"][REASON].as_str()?)));
-    let problem = |name: &str| Problem::new("runner-failed", name, "the runner has stopped, and holds the sync back");
+    let problem =
+        |name: &str| Problem::new(Kind::RunnerFailed, name, "the runner has stopped, and holds the sync back");
     let problem = match (kept, failure) {
         (Some((name, reason)), _) => {
             let log = format!("{{.metadata.annotations.{}}}", LOG.replace('.', "\\."));
@@ -51,18 +52,18 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
     findings.problems.retain(|problem| !is_failure(problem));
     findings.problem(problem);
     // Its advice is a command, which the tool would undo.
-    findings.warnings.retain(|warning| warning.kind != "unfinished-plan");
+    findings.warnings.retain(|warning| warning.kind != Kind::UnfinishedPlan);
 }
 
 /// Says what helps if the pod of a runner's Job does not start, or has not started before the deadline.
 fn explain_start(observation: &Observation, job: &Value, problem: &mut Problem) {
     let is_late = items(&job["status"], "conditions").any(|condition| condition["reason"] == "DeadlineExceeded");
-    if problem.kind == "job-failed" && is_late {
+    if problem.kind == Kind::JobFailed && is_late {
         LATE.clone_into(&mut problem.cause);
     }
     let pods = rollout::pods_of(job, &observation.pods);
     let cannot_start = pods.is_empty() || pods.iter().any(|pod| pod["status"]["phase"] == "Pending");
-    if problem.kind != "job-stuck" || !cannot_start {
+    if problem.kind != Kind::JobStuck || !cannot_start {
         return;
     }
     "the runner cannot start, and holds the sync back".clone_into(&mut problem.text);

@@ -8,15 +8,11 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::kafka::{LOG_SIZE, OFFLINE_DISKS};
-use super::{Findings, Problem};
+use super::{Findings, Kind, Problem};
 use crate::manifest::json::text;
+use crate::observe::limits::{CERTIFICATE_DAYS, DISK_FILLING_PERCENT, DISK_FULL_PERCENT};
 use crate::observe::{Fact, Observation, advice, pod};
 
-/// The default threshold of the alert KafkaDiskNearlyFull, in percent.
-const FULL: u64 = 90;
-const FILLING: u64 = 80;
-/// The default threshold of the alert KafkaCertificateExpires.
-const RENEWAL_DAYS: i64 = 14;
 const DAY: i64 = 86_400;
 
 #[derive(Debug, Serialize)]
@@ -65,7 +61,7 @@ fn estimate(observation: &Observation, pod: &Value) -> Option<Disk> {
 /// True if a pod should measure its disks. Its partitions may be all on one of them, and other files take space too.
 pub fn may_be_full(observation: &Observation, pod: &Value) -> bool {
     let has_failed = observation.reading(pod).and_then(|reading| reading.count(OFFLINE_DISKS)) > Some(0);
-    let is_large = estimate(observation, pod).is_some_and(|disk| disk.percent() >= FILLING - 10);
+    let is_large = estimate(observation, pod).is_some_and(|disk| disk.percent() >= DISK_FILLING_PERCENT - 10);
     !pod::disks(pod).is_empty() && (has_failed || is_large || !pod::is_ready(pod))
 }
 
@@ -91,15 +87,16 @@ pub fn disks(observation: &Observation, findings: &mut Findings) -> Vec<Disk> {
             None => disks.extend(estimate(observation, pod)),
         }
     }
-    for disk in disks.iter().filter(|disk| disk.percent() >= FILLING) {
+    for disk in disks.iter().filter(|disk| disk.percent() >= DISK_FILLING_PERCENT) {
         let text = format!("disk {} is {} % full", disk.volumes.join("+"), disk.percent());
-        let finding = Problem::new("disk-full", &disk.pod, text).fix(advice::GROW_DISK).runbook("KafkaDiskNearlyFull");
-        if disk.percent() >= FULL { findings.problem(finding) } else { findings.warning(finding) }
+        let finding =
+            Problem::new(Kind::DiskFull, &disk.pod, text).fix(advice::GROW_DISK).runbook("KafkaDiskNearlyFull");
+        findings.add(disk.percent() >= DISK_FULL_PERCENT, finding);
     }
     for pod in observation.servers() {
         if let Some(failed @ 1..) = observation.reading(pod).and_then(|reading| reading.count(OFFLINE_DISKS)) {
             let text = format!("has stopped using {}", counted(failed, "disk"));
-            findings.problem(Problem::new("disk-failed", pod::name(pod), text).runbook("KafkaDiskFailed"));
+            findings.problem(Problem::new(Kind::DiskFailed, pod::name(pod), text).runbook("KafkaDiskFailed"));
         }
     }
     disks
@@ -131,17 +128,17 @@ pub fn certificates(observation: &Observation, findings: &mut Findings) -> Vec<C
     let mut certificates: Vec<Certificate> = ends.into_iter().map(certificate).collect();
     certificates.sort_by_key(|certificate| certificate.not_after);
     for Certificate { name, days_left, .. } in
-        certificates.iter().filter(|certificate| certificate.days_left < RENEWAL_DAYS)
+        certificates.iter().filter(|certificate| certificate.days_left < CERTIFICATE_DAYS)
     {
         let finding = |kind, text: String| {
             let fix = "Renew the certificate with `cpgen secrets --renew`, or with the tool that issued it.";
             Problem::new(kind, name, text).fix(fix).runbook("KafkaServedCertificateExpires")
         };
         if *days_left < 0 {
-            findings.problem(finding("certificate-expired", "the certificate has expired".to_owned()));
+            findings.problem(finding(Kind::CertificateExpired, "the certificate has expired".to_owned()));
         } else {
             let days = counted(days_left + 1, "day");
-            let expiring = finding("certificate-expires", format!("the certificate expires within {days}"));
+            let expiring = finding(Kind::CertificateExpires, format!("the certificate expires within {days}"));
             findings.warning(expiring);
         }
     }

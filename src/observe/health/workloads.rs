@@ -1,21 +1,18 @@
 //! The pods of each component, and the Jobs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kube_verdict::pod::items;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Findings, Problem};
+use super::{Findings, Kind, Layer, Problem};
 use crate::manifest::json::text;
 use crate::observe::cause::{self, Trouble};
 use crate::observe::metrics::IS_ACTIVE;
 use crate::observe::read::POD;
 use crate::observe::rollout::{self, has, pods_of};
-use crate::observe::{Fact, Observation, advice, pod};
-
-/// The kind of a pod that only waits for others.
-pub const WAITING: &str = "waiting";
+use crate::observe::{Fact, Observation, advice, log, pod, roll};
 
 /// A restart is worth a warning for so many seconds.
 const RECENT: i64 = 3600;
@@ -41,10 +38,18 @@ pub struct Jobs {
 
 pub fn components(observation: &Observation, findings: &mut Findings) -> Vec<Component> {
     for pod in observation.servers() {
-        match pod::is_ready(pod) {
-            true => note_restart(observation, pod, findings),
-            false => findings.problem(of_pod(observation, pod)),
-        }
+        let problem = match pod::is_ready(pod) {
+            true if observation.is_up(pod) => {
+                note_restart(observation, pod, findings.of(Layer::Clients));
+                continue;
+            }
+            true => Problem::new(Kind::NoAnswer, pod::name(pod), "Ready, but does not answer")
+                .cause("its process is frozen or overloaded, or its node is cut off")
+                .fix("Look at its node and its log. Restart it only if the other pods are in sync.")
+                .next(describe(observation, pod)),
+            false => of_pod(observation, pod),
+        };
+        findings.of(layer(pod, problem.kind)).problem(problem);
     }
     let component = |workload: &Value| {
         let (name, progress) = (pod::name(workload), rollout::of(workload, false));
@@ -57,8 +62,10 @@ pub fn components(observation: &Observation, findings: &mut Findings) -> Vec<Com
         };
         if if sees_pods { lacks_pods(workload, &observation.pods) } else { ready < progress.total } {
             let cause = cause::of_controller(workload, &observation.evidence.events).unwrap_or_default();
-            let problem = Problem::new("missing-pods", name, format!("{ready} of {} pods are Ready", progress.total));
-            findings.problem(problem.cause(&cause).next(describe(observation, workload)).advised());
+            let problem =
+                Problem::new(Kind::MissingPods, name, format!("{ready} of {} pods are Ready", progress.total));
+            let problem = problem.cause(&cause).next(describe(observation, workload)).advised(observation);
+            findings.of(layer(&workload["spec"]["template"], problem.kind)).problem(problem);
         }
         let mut versions = BTreeMap::new();
         pods.iter().for_each(|pod| *versions.entry(pod::version(pod).to_owned()).or_default() += 1);
@@ -72,6 +79,15 @@ pub fn components(observation: &Observation, findings: &mut Findings) -> Vec<Com
         }
     };
     observation.workloads().map(component).collect()
+}
+
+fn layer(pod: &Value, kind: Kind) -> Layer {
+    match kind {
+        Kind::Waiting => Layer::Waiting,
+        _ if !roll::is_node(pod) => Layer::Clients,
+        Kind::NotReady | Kind::Stopping => Layer::UnreadyNodes,
+        _ => Layer::Nodes,
+    }
 }
 
 /// True if Kubernetes has not created all pods of a workload, or none of a Job.
@@ -88,20 +104,45 @@ fn of_pod(observation: &Observation, pod: &Value) -> Problem {
         cause::AWAITS_CONTROLLER.clone_into(&mut cause.text);
     }
     let (kind, text, fix) = match cause.trouble {
-        Trouble::Unschedulable => ("unschedulable", "cannot be scheduled", ""),
-        Trouble::CannotStart => ("cannot-start", "cannot start", ""),
-        Trouble::OutOfMemory => ("out-of-memory", "killed for lack of memory", ""),
-        Trouble::Crashes => ("crash", "crashes", "If a change has caused this, apply the previous values again."),
-        Trouble::Waits => (WAITING, "waits for other pods", ""),
-        Trouble::NotReady => ("not-ready", "not Ready", ""),
-        Trouble::Stops => ("stopping", "stops", "Do not kill it. It stops by itself when that is safe."),
+        Trouble::Unschedulable => (Kind::Unschedulable, "cannot be scheduled", ""),
+        Trouble::CannotStart => (Kind::CannotStart, "cannot start", ""),
+        Trouble::OutOfMemory => (Kind::OutOfMemory, "killed for lack of memory", ""),
+        Trouble::Crashes => (Kind::Crash, "crashes", "If a change has caused this, apply the previous values again."),
+        Trouble::Waits => (Kind::Waiting, "waits for other pods", ""),
+        Trouble::NotReady => (Kind::NotReady, "not Ready", ""),
+        Trouble::Recovers => {
+            (Kind::LogRecovery, "recovers its logs", "Wait. A restart would begin the recovery again.")
+        }
+        Trouble::Held => (
+            Kind::Finalizer,
+            "has stopped, but is not replaced",
+            "Let the controller that has set the finalizer remove it.",
+        ),
+        Trouble::Stops => (Kind::Stopping, "stops", "Do not kill it. It stops by itself when that is safe."),
     };
     let next = match cause::log_source(pod) {
         Some(source) => logs(observation, pod, source.container, source.is_previous),
         None => describe(observation, pod),
     };
     let problem = Problem::new(kind, pod::name(pod), text).cause(&cause.text).fix(fix).next(next);
-    if matches!(cause.trouble, Trouble::Waits | Trouble::Stops) { problem } else { problem.advised() }
+    if matches!(cause.trouble, Trouble::Waits | Trouble::Stops | Trouble::Held) {
+        return problem;
+    }
+    let problem = problem.advised(observation);
+    match problem.kind == Kind::ClusterId && have_one_other_id(observation) {
+        true => problem.fix(advice::OTHER_CLUSTER_ID),
+        false => problem,
+    }
+}
+
+/// True if no node runs with the configured cluster id, and all that have read their disks have found the same other one.
+fn have_one_other_id(observation: &Observation) -> bool {
+    let nodes = || observation.servers().filter(|pod| pod::is_kafka_node(pod));
+    let has_read = |pod: &&Value| observation.evidence.logs.contains_key(pod::name(pod));
+    let causes = nodes().filter(has_read).map(|pod| cause::of_pod(pod, &observation.evidence));
+    let id = |cause: cause::Cause| Some(cause.text.split_once("but read ")?.1.split(' ').next()?.to_owned());
+    let ids = BTreeSet::from_iter(causes.filter(|cause| cause.trouble != Trouble::Waits).map(id));
+    !nodes().any(pod::is_ready) && ids.len() == 1 && !ids.contains(&None)
 }
 
 /// Warns about a pod that is Ready again after a recent failure.
@@ -112,7 +153,7 @@ fn note_restart(observation: &Observation, pod: &Value, findings: &mut Findings)
         if !is_recent || end["exitCode"] == 0 {
             continue;
         }
-        let warning = Problem::new("restarted", pod::name(pod), "restarted within the last hour");
+        let warning = Problem::new(Kind::Restarted, pod::name(pod), "restarted within the last hour");
         let warning = warning.next(logs(observation, pod, text(status, "/name"), true));
         findings.warning(match end["reason"] == "OOMKilled" {
             true => warning.cause(&cause::out_of_memory(pod, status)).fix(advice::MORE_MEMORY),
@@ -158,24 +199,38 @@ pub fn jobs(observation: &Observation, findings: &mut Findings) -> Fact<Jobs> {
         let is_without_pod = has_failed || lacks_pods(job, &observation.pods);
         let of_controller = || {
             let cause = cause::of_controller(job, &observation.evidence.events).filter(|_| is_without_pod)?;
-            Some(Problem::default().cause(&cause).next(describe(observation, job)).advised())
+            Some(Problem::default().cause(&cause).next(describe(observation, job)).advised(observation))
         };
         let Some(found) = of_pod.or_else(of_controller).or(has_failed.then(Problem::default)) else { continue };
         let is_retrying = !has_failed && pods_of(job, &observation.pods).into_iter().any(pod::is_ready);
         let (kind, text) = match (has_failed, is_retrying) {
-            (true, _) => ("job-failed", "this Job has failed"),
-            (false, true) => ("job-retries", "this Job runs again after a failure"),
-            (false, false) => ("job-stuck", "this Job is stuck"),
+            (true, _) => (Kind::JobFailed, "this Job has failed"),
+            (false, true) => (Kind::JobRetries, "this Job runs again after a failure"),
+            (false, false) => (Kind::JobStuck, "this Job is stuck"),
         };
         let usual = if has_failed { "Correct the cause. `cpgen apply` then runs the Job again." } else { "" };
         let fix = advice::about(&found.cause).map_or(usual, |advice| advice.fix);
-        let finding = Problem::new(kind, name, text).cause(&found.cause).fix(fix).next(found.next);
-        if is_retrying { findings.warning(finding) } else { findings.problem(finding) }
+        let next = if found.next.is_empty() { describe(observation, job) } else { found.next };
+        let finding = Problem::new(kind, name, text).cause(&found.cause).fix(fix).next(next);
+        findings.add(!is_retrying, if has_failed { of_schedule(observation, job, suspect, finding) } else { finding });
     }
     Fact::Known(jobs)
 }
 
-fn describe(observation: &Observation, object: &Value) -> String {
+/// Corrects the advice for the failed Job of a CronJob, which `cpgen apply` does not run again.
+fn of_schedule(observation: &Observation, job: &Value, pod: Option<&Value>, failure: Problem) -> Problem {
+    let ("CronJob", schedule) = pod::creator(job) else { return failure };
+    let again = format!("kubectl create job -n {} --from=cronjob/{schedule} {schedule}-again", observation.namespace);
+    let log = pod.and_then(|pod| observation.evidence.logs.get(pod::name(pod))?.known());
+    match log.and_then(|log| log::drift(log)) {
+        Some(drift) => Problem { text: "this Job has found drift".to_owned(), ..failure }
+            .cause(&drift)
+            .fix(&format!("{} To check again: `{again}`.", super::declared::REPAIR)),
+        None => failure.fix(&format!("Correct the cause. The next run clears this, and `{again}` starts one now.")),
+    }
+}
+
+pub(super) fn describe(observation: &Observation, object: &Value) -> String {
     let kind = text(object, "/kind").to_lowercase();
     format!("kubectl describe -n {} {kind} {}", observation.namespace, pod::name(object))
 }

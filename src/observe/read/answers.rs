@@ -4,11 +4,14 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::observe::certificate::Certificate;
+use crate::observe::listener::Templates;
 use crate::observe::metrics::Metrics;
-use crate::observe::{Fact, Interior, Observation, certificate, pod};
+use crate::observe::{Dial, Fact, Interior, Observation, certificate, pod};
 
 /// The exit code of `timeout`.
 const TIMED_OUT: &str = "124";
+const LATE: &str = "it has not answered in time";
 
 /// Adds what a pod has answered to its tasks. Each task without an answer leaves an unknown fact.
 pub fn add(observation: &mut Observation, pod: &Value, tasks: &[String], output: &Fact<String>) {
@@ -23,16 +26,35 @@ pub fn add(observation: &mut Observation, pod: &Value, tasks: &[String], output:
         let answer = answers.get(&(function, name)).cloned().unwrap_or_else(|| Err(missing()));
         match function {
             "disk" => interior.disks.extend(answer.ok().and_then(disk).map(|bytes| (name.to_owned(), bytes))),
-            "certificate" => interior.certificates.extend(expiry(pod, name, answer).map(|end| (name.to_owned(), end))),
+            "certificate" => add_certificates(&mut interior, pod, name, answer),
+            "refusals" => {
+                let reasons = answer.unwrap_or_default().lines().filter_map(|line| line.split_once('\t'));
+                interior.refusals.extend(reasons.map(|(prefix, reason)| (prefix.to_owned(), reason.to_owned())));
+            }
+            "advertised" => {
+                observation.templates.extend(answer.ok().map(|all| (name.to_owned(), Templates::parse(all))))
+            }
+            "login" => observation.tool_login = answer.ok().filter(|flags| is_plain(flags)).map(str::to_owned),
+            "dial" if answers.contains_key(&(function, name)) => {
+                let dial =
+                    answer.map_or(Dial::Unanswered, |port| port.trim().parse().map_or(Dial::Open, Dial::Refused));
+                observation.dials.insert(name.to_owned(), dial);
+            }
+            "dial" => {}
             "hold" => observation
                 .evidence
                 .holds
                 .extend(answer.ok().map(|why| (pod::name(pod).to_owned(), why.replace('\n', "; ")))),
             "voters" => observation.voters = answer.ok().and_then(|count| count.trim().parse().ok()),
             "metadata" | "znodes" => observation.settings = fact(answer.map(settings)),
-            _ => drop(
-                observation.readings.insert(name.to_owned(), fact(answer.and_then(|reply| reading(function, reply)))),
-            ),
+            _ => {
+                let is_silent = answer.as_ref().is_err_and(|reason| reason == LATE || answers.is_empty());
+                let reading = fact(answer.and_then(|reply| reading(function, reply)));
+                let first = observation.readings.insert(name.to_owned(), reading);
+                if is_silent && first.is_some_and(|first| first.reason() == Some(LATE)) {
+                    observation.frozen.insert(name.to_owned());
+                }
+            }
         }
     }
     let interior =
@@ -47,7 +69,7 @@ fn fact<T>(result: Result<T, String>) -> Fact<T> {
 fn result<'t>(exit_code: &str, output: &'t str) -> Result<&'t str, String> {
     match exit_code {
         "0" => Ok(output),
-        TIMED_OUT => Err("it has not answered in time".to_owned()),
+        TIMED_OUT => Err(LATE.to_owned()),
         _ if output.contains("Connection refused") => Err("its port for metrics is closed".to_owned()),
         _ => Err(output
             .lines()
@@ -76,11 +98,21 @@ fn disk(table: &str) -> Option<(u64, u64)> {
     Some((numbers.next()??, numbers.next()??))
 }
 
-/// A chain ends with its first certificate that expires, and trust ends with its last CA. `None` if the file is not PEM.
-fn expiry(pod: &Value, key: &str, answer: Result<&str, String>) -> Option<Fact<i64>> {
-    let ends = answer.and_then(|lines| certificate::expiries(lines).ok_or("it is no valid certificate".to_owned()));
+/// A chain ends with its first certificate that expires, and trust ends with its last CA. A file that is not PEM adds nothing.
+fn add_certificates(interior: &mut Interior, pod: &Value, key: &str, answer: Result<&str, String>) {
+    let all: Result<Vec<Certificate>, String> =
+        answer.and_then(|lines| certificate::parse(lines).ok_or("it is no valid certificate".to_owned()));
     let is_trust = pod::certificates(pod).get(key).is_some_and(|file| file.is_trust);
-    ends.map(|ends| if is_trust { ends.into_iter().max() } else { ends.into_iter().min() }).transpose().map(fact)
+    let leaf = all.iter().flatten().next().filter(|_| !is_trust);
+    interior.leaves.extend(leaf.map(|leaf| (key.to_owned(), leaf.clone())));
+    let ends = all.map(|all| all.into_iter().map(|one| one.not_after));
+    let end = ends.map(|ends| if is_trust { ends.max() } else { ends.min() }).transpose();
+    interior.certificates.extend(end.map(|end| (key.to_owned(), fact(end))));
+}
+
+/// True if a shell takes these flags as they are. They become part of a command that users paste.
+fn is_plain(flags: &str) -> bool {
+    !flags.is_empty() && flags.chars().all(|character| character.is_ascii_alphanumeric() || " -:/.".contains(character))
 }
 
 fn settings(lines: &str) -> BTreeMap<(String, String), String> {

@@ -1,12 +1,15 @@
 //! Reads observations through kubectl.
 //!
-//! A healthy platform takes two `get` calls at once, and then a few `exec` calls at once, whatever its number of pods: one pod
-//! asks the others (`survey`). Events, logs and further `exec` calls follow only for what is wrong, and their number is limited.
+//! A healthy platform takes two `get` calls at once, and then a few `exec` and `get` calls at once, whatever its number of pods:
+//! one pod asks the others (`survey`). Events, logs and further `exec` calls follow only for what is wrong, and their number is
+//! limited.
 
 mod answers;
 mod evidence;
 mod nodes;
+pub(super) mod surroundings;
 mod survey;
+pub(super) mod watcher;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,6 +17,7 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 use time::OffsetDateTime;
 
+use super::health::{self, Problem};
 use super::rollout::pods_of;
 use super::{Fact, Observation, pod, record};
 use crate::cluster::{Error, ErrorKind, Kubectl, Listing, MOST_AT_ONCE, Query, Result, at_once, both};
@@ -40,21 +44,42 @@ pub(crate) struct Scope<'a> {
     pub namespace: Option<&'a str>,
     /// `None` means all platforms.
     pub platform: Option<&'a str>,
-    /// True to enter every pod that has a disk, which takes one call each.
-    pub reads_all_disks: bool,
-    /// True to read only objects: no pod is entered, and no log is read.
-    pub only_lists: bool,
+    pub depth: Depth,
+}
+
+/// How closely a platform is read. Each level includes those before it.
+#[derive(Clone, Copy, Default, PartialEq, PartialOrd)]
+pub(crate) enum Depth {
+    /// No pod is entered, and no log is read.
+    Lists,
+    /// What the processes report, and why pods fail.
+    Pods,
+    /// The way of a client, what pods need to start, and what the watchers have found.
+    #[default]
+    Clients,
+    /// Every pod that has a disk is entered, which takes one call each.
+    AllDisks,
 }
 
 /// Returns the observation of one platform, or `None` if it has neither a workload nor a pod.
-pub(crate) fn read(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Option<Observation>> {
-    Ok(read_all(kubectl, Scope { namespace: Some(namespace), platform: Some(platform), ..Scope::default() })?.pop())
+pub(crate) fn read(
+    kubectl: &dyn Kubectl,
+    namespace: &str,
+    platform: &str,
+    depth: Depth,
+) -> Result<Option<Observation>> {
+    Ok(read_all(kubectl, Scope { namespace: Some(namespace), platform: Some(platform), depth })?.pop())
 }
 
 /// Returns the pods of a platform, also those of a takeover, which lack its label.
 pub(crate) fn pods(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Vec<Value>> {
-    let scope = Scope { namespace: Some(namespace), platform: Some(platform), only_lists: true, ..Scope::default() };
-    Ok(read_all(kubectl, scope)?.pop().map(|observation| observation.pods).unwrap_or_default())
+    Ok(read(kubectl, namespace, platform, Depth::Lists)?.map(|observation| observation.pods).unwrap_or_default())
+}
+
+/// Lets the watchers inspect Kafka now, and returns what it lacks of the declared topics, users and so on.
+pub(crate) fn lacking(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Vec<Problem>> {
+    let Some(observation) = read(kubectl, namespace, platform, Depth::Lists)? else { return Ok(Vec::new()) };
+    Ok(health::lacking(&observation, &watcher::inspections(kubectl, namespace, &observation.pods, true)))
 }
 
 /// Returns an observation for each platform that has a workload or a pod.
@@ -85,8 +110,8 @@ pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observ
         for list in [&mut observation.objects, &mut observation.pods] {
             list.sort_by_cached_key(pod::order);
         }
-        if !scope.only_lists {
-            survey::run(kubectl, &mut observation, scope.reads_all_disks);
+        if scope.depth > Depth::Lists {
+            survey::run(kubectl, &mut observation, scope.depth);
             evidence::add(kubectl, &mut observation);
         }
         observation

@@ -2,7 +2,8 @@
 //!
 //! In the first round, one Kafka node asks all other nodes, and one worker asks its Connect cluster. cpgen's NetworkPolicies
 //! allow both. Pods with certificates that no entered pod has, and pods that stop, are entered too. In the second round, pods
-//! that have not answered ask themselves, and those whose disks may be nearly full measure them. A healthy platform needs none.
+//! that have not answered ask themselves, those whose disks may be nearly full measure them, and pods try the ways that a
+//! NetworkPolicy seems to close. A healthy platform needs none.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -10,9 +11,10 @@ use std::time::Duration;
 use kube_verdict::pod::items;
 use serde_json::Value;
 
-use super::{MOST_AT_ONCE, answers, at_once};
-use crate::cluster::{ErrorKind, Exec, Kubectl};
+use super::{Depth, MOST_AT_ONCE, answers, at_once, both, surroundings};
+use crate::cluster::{ErrorKind, Exec, Kubectl, Result};
 use crate::manifest::json::text;
+use crate::observe::health::network::barriers;
 use crate::observe::health::storage::may_be_full;
 use crate::observe::{Fact, Observation, pod};
 
@@ -33,27 +35,35 @@ impl<'v> Round<'v> {
             let disks = pod::disks(pod).into_iter().map(|disk| format!("disk {} {}", disk.name, disk.path));
             let files =
                 pod::certificates(pod).into_iter().map(|(key, file)| format!("certificate {key} {}", file.path));
-            (pod, disks.chain(files).chain(pod::is_stopping(pod).then(|| "hold -".to_owned())).collect())
+            let optional = [("hold -", pod::is_stopping(pod)), ("refusals -", !pod::chains(pod).is_empty())];
+            let optional = optional.into_iter().filter(|(_, is_needed)| *is_needed).map(|(task, _)| task.to_owned());
+            (pod, disks.chain(files).chain(optional).collect())
         };
         &mut self.0.entry(pod::name(pod)).or_insert_with(own_files).1
     }
 }
 
-/// Adds readings, interiors and settings to an observation.
-pub fn run(kubectl: &dyn Kubectl, observation: &mut Observation, reads_all_disks: bool) {
+/// Adds readings, interiors, settings and surroundings to an observation.
+pub fn run(kubectl: &dyn Kubectl, observation: &mut Observation, depth: Depth) {
     let mut running: Vec<Value> = observation.servers().filter(|pod| pod::is_running(pod)).cloned().collect();
     // Brokers reach every other pod.
     running.sort_by_key(|pod| (!pod::is_ready(pod), pod::component(pod) != "kafka"));
-    let is_allowed = carry_out(kubectl, observation, first_round(&running, reads_all_disks));
+    let round = first_round(&running, depth);
+    let around = || (depth >= Depth::Clients).then(|| surroundings::read(kubectl, observation));
+    let (outputs, around) = both(|| round.outputs(kubectl, &observation.namespace), around);
+    let is_allowed = round.add(observation, outputs);
+    if let Some(settings) = around.as_ref().and_then(|around| around.settings()) {
+        observation.settings = Fact::Known(settings);
+    }
+    observation.surroundings = around;
     if is_allowed {
-        let round = second_round(observation, &running);
-        carry_out(kubectl, observation, round);
+        second_round(observation, &running).carry_out(kubectl, observation);
     }
 }
 
 /// Lets one pod run these tasks, and adds the answers. Returns false if the user may not enter pods.
 pub(super) fn ask(kubectl: &dyn Kubectl, observation: &mut Observation, pod: &Value, tasks: Vec<String>) -> bool {
-    carry_out(kubectl, observation, Round(BTreeMap::from([(pod::name(pod), (pod, tasks))])))
+    Round(BTreeMap::from([(pod::name(pod), (pod, tasks))])).carry_out(kubectl, observation)
 }
 
 /// Returns why a stopping node waits.
@@ -63,7 +73,7 @@ pub fn hold(kubectl: &dyn Kubectl, namespace: &str, pod: &Value) -> Option<Strin
     observation.evidence.holds.into_values().next()
 }
 
-fn first_round(running: &[Value], reads_all_disks: bool) -> Round<'_> {
+fn first_round(running: &[Value], depth: Depth) -> Round<'_> {
     let mut round = Round::default();
     let mut askers: BTreeMap<Option<&str>, &Value> = BTreeMap::new();
     for pod in running {
@@ -72,13 +82,22 @@ fn first_round(running: &[Value], reads_all_disks: bool) -> Round<'_> {
         round.enter(askers.entry(cluster).or_insert(pod)).push(task);
     }
     if let Some(node) = running.iter().find(|pod| pod::is_kafka_node(pod)) {
-        round.enter(node).extend(settings(node, running));
+        // A watcher knows them from the Admin API.
+        let has_watcher = depth >= Depth::Clients && running.iter().any(pod::is_watcher);
+        let tasks = round.enter(node);
+        tasks.extend((!has_watcher).then(|| settings(node, running)));
+        tasks.extend((!pod::uses_zookeeper(node)).then(|| "voters -".to_owned()));
+    }
+    let mut pools = BTreeSet::new();
+    let ready_brokers = running.iter().filter(|pod| pod::component(pod) == "kafka" && pod::is_ready(pod));
+    for broker in ready_brokers.clone().filter(|pod| depth >= Depth::Clients && pools.insert(pod::stem(pod))) {
+        round.enter(broker).extend([format!("advertised {}", pod::stem(broker)), "login -".to_owned()]);
     }
     let brokers = running.iter().filter(|pod| pod::component(pod) == "kafka");
     let are_few = brokers.clone().count() <= MEASURING_BROKERS;
     let brokers = brokers.filter(|_| are_few);
     let stopping = running.iter().filter(|pod| pod::is_stopping(pod)).take(MOST_AT_ONCE);
-    let with_disks = running.iter().filter(|pod| reads_all_disks && !pod::disks(pod).is_empty());
+    let with_disks = running.iter().filter(|pod| depth == Depth::AllDisks && !pod::disks(pod).is_empty());
     for pod in brokers.chain(stopping).chain(with_disks) {
         round.enter(pod);
     }
@@ -90,7 +109,18 @@ fn first_round(running: &[Value], reads_all_disks: bool) -> Round<'_> {
             round.enter(pod);
         }
     }
+    for broker in ready_brokers.filter(|_| depth >= Depth::Clients) {
+        round.0.entry(pod::name(broker)).and_modify(|(_, tasks)| tasks.extend(own_dial(broker)));
+    }
     round
+}
+
+/// Returns the task in which a broker dials its listeners. This form of its name is not in /etc/hosts, so it needs DNS.
+fn own_dial(broker: &Value) -> Option<String> {
+    let (name, service) = (pod::name(broker), broker["spec"]["subdomain"].as_str()?);
+    let ports = Vec::from_iter(pod::client_ports(broker).iter().map(|(_, port)| port.to_string()));
+    let host = format!("{name}.{service}.{}.svc", text(broker, "/metadata/namespace"));
+    (!ports.is_empty()).then(|| format!("dial {name} {host} {}", ports.join(" ")))
 }
 
 fn second_round<'v>(observation: &Observation, running: &'v [Value]) -> Round<'v> {
@@ -107,7 +137,15 @@ fn second_round<'v>(observation: &Observation, running: &'v [Value]) -> Round<'v
     }
     let other_node = candidates().rfind(|pod| pod::is_kafka_node(pod));
     if let Some(node) = other_node.filter(|_| observation.settings.known().is_none()) {
-        round.enter(node).extend(settings(node, running));
+        round.enter(node).push(settings(node, running));
+        round.enter(node).extend(observation.voters.is_none().then(|| "voters -".to_owned()));
+    }
+    let barriers = observation.surroundings.iter().flat_map(|around| barriers(observation, around));
+    for barrier in barriers.take(MOST_AT_ONCE) {
+        let task = format!("dial {} {} {}", barrier.key(), text(barrier.to, "/status/podIP"), barrier.port);
+        if let Some(pod) = candidates().find(|pod| pod::name(pod) == pod::name(barrier.from)) {
+            round.enter(pod).push(task);
+        }
     }
     round
 }
@@ -137,42 +175,55 @@ fn is_secured(pod: &Value) -> bool {
     has_users || pod::certificates(pod).values().any(|file| file.path.contains("listeners.https"))
 }
 
-/// Returns the tasks that read throttles, cordons and the size of the quorum.
-fn settings(node: &Value, running: &[Value]) -> Vec<String> {
+/// Returns the task that reads throttles and cordons from the metadata.
+fn settings(node: &Value, running: &[Value]) -> String {
     if pod::uses_zookeeper(node) {
         let brokers = running.iter().filter(|pod| pod::component(pod) == "kafka").filter_map(pod::node_id);
-        return vec![format!("znodes - <default> {}", brokers.map(|id| id.to_string()).collect::<Vec<_>>().join(" "))];
+        return format!("znodes - <default> {}", brokers.map(|id| id.to_string()).collect::<Vec<_>>().join(" "));
     }
     let mounts: Vec<&str> = pod::disks(node).iter().map(|disk| disk.path).collect();
-    vec![format!("metadata - {}", mounts.join(":")), "voters -".to_owned()]
+    format!("metadata - {}", mounts.join(":"))
 }
 
-/// Runs a round, and adds its answers. Returns false if the user may not enter pods.
-fn carry_out(kubectl: &dyn Kubectl, observation: &mut Observation, round: Round) -> bool {
-    let visits: Vec<(&Value, Vec<String>)> = round.0.into_values().collect();
-    let outputs = at_once(&visits, |(pod, tasks)| {
-        kubectl.exec(&Exec {
-            namespace: &observation.namespace,
-            pod: pod::name(pod),
-            container: pod::main(pod)["name"].as_str(),
-            script: &script(tasks),
-            arguments: &tasks.iter().map(String::as_str).collect::<Vec<_>>(),
-            timeout: TIMEOUT,
-        })
-    });
-    let is_allowed =
-        !outputs.iter().any(|output| output.as_ref().is_err_and(|error| error.kind == ErrorKind::Forbidden));
-    for ((pod, tasks), output) in visits.iter().zip(outputs) {
-        let output = output.map_or_else(|error| Fact::Unknown(super::why(&error)), Fact::Known);
-        answers::add(observation, pod, tasks, &output);
+impl Round<'_> {
+    /// Runs the tasks, and adds the answers. Returns false if the user may not enter pods.
+    fn carry_out(&self, kubectl: &dyn Kubectl, observation: &mut Observation) -> bool {
+        let outputs = self.outputs(kubectl, &observation.namespace);
+        self.add(observation, outputs)
     }
-    is_allowed
+
+    fn outputs(&self, kubectl: &dyn Kubectl, namespace: &str) -> Vec<Result<String>> {
+        at_once(&Vec::from_iter(self.0.values()), |(pod, tasks)| {
+            kubectl.exec(&Exec {
+                namespace,
+                pod: pod::name(pod),
+                container: pod::main(pod)["name"].as_str(),
+                script: &script(tasks),
+                arguments: &tasks.iter().map(String::as_str).collect::<Vec<_>>(),
+                timeout: TIMEOUT,
+            })
+        })
+    }
+
+    fn add(&self, observation: &mut Observation, outputs: Vec<Result<String>>) -> bool {
+        let is_allowed =
+            !outputs.iter().any(|output| output.as_ref().is_err_and(|error| error.kind == ErrorKind::Forbidden));
+        for ((pod, tasks), output) in self.0.values().zip(outputs) {
+            let output = output.map_or_else(|error| Fact::Unknown(super::why(&error)), Fact::Known);
+            answers::add(observation, pod, tasks, &output);
+        }
+        is_allowed
+    }
 }
 
-/// Returns the script without comments and indentation, because kubectl sends it in a URL.
 fn script(tasks: &[String]) -> String {
     let optional = [("metadata ", include_str!("metadata.sh")), ("znodes ", include_str!("znodes.sh"))];
     let needed = optional.into_iter().filter(|(function, _)| tasks.iter().any(|task| task.starts_with(function)));
-    let lines = needed.map(|(_, text)| text).chain([include_str!("survey.sh")]).flat_map(str::lines).map(str::trim);
+    compact(needed.map(|(_, text)| text).chain([include_str!("survey.sh")]))
+}
+
+/// Joins scripts without comments and indentation, because kubectl sends them in a URL.
+pub(super) fn compact(scripts: impl IntoIterator<Item = &'static str>) -> String {
+    let lines = scripts.into_iter().flat_map(str::lines).map(str::trim);
     lines.filter(|line| !line.is_empty() && !line.starts_with('#')).collect::<Vec<_>>().join("\n")
 }

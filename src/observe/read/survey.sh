@@ -52,6 +52,45 @@ disk() { timeout 5 df -B1 --output=used,avail -- "$1"; }
 hold() { cat /tmp/hold; }
 voters() { wc -l </etc/cpgen/live/controllers || wc -l </etc/cpgen/live/members; } 2>/dev/null
 
+# The addresses that the brokers of this StatefulSet advertise, as `FILE PROPERTY=VALUE`.
+advertised() {
+  local file line
+  for file in /etc/cpgen/config/{server,pod*}.properties; do
+    while IFS= read -r line; do
+      case $line in
+        advertised.listeners=* | controller.listener.names=* | ssl.endpoint.identification.algorithm=*) echo "${file##*/} $line" ;;
+      esac
+    done <"$file"
+  done
+}
+
+# The flags with which Kafka's tools reach this broker.
+login() {
+  local first file=/etc/cpgen/live/admin.properties
+  read -r first </etc/cpgen/live/brokers || return
+  printf %s "--bootstrap-server localhost:${first##*:}"
+  [ ! -e $file ] || printf %s " --command-config $file"
+}
+
+# dial 'HOST PORT...': prints the first port that refuses a connection. It fails if the host is unknown or silent.
+dial() {
+  local port said
+  for port in ${1#* }; do
+    # shellcheck disable=SC2016 # for the inner bash
+    said=$(timeout 4 bash -c ': <>"/dev/tcp/$1/$2"' - "${1%% *}" "$port" 2>&1) && continue
+    [[ $said == *refused* ]] && echo "$port"
+    return
+  done
+}
+
+# Why the TLS agent has refused the certificates that are mounted now.
+refusals() {
+  local file
+  for file in /tmp/cpgen-certificate-refused-v1.*; do
+    [ ! "$file" -nt /etc/cpgen/secrets/..data ] || echo "$(<"$file")"
+  done
+}
+
 # certificate FILE: prints each certificate as one line. A private key in the same file stays in the pod.
 certificate() {
   local line is_inside=

@@ -269,7 +269,7 @@ impl Kubectl for Memory {
             let owners = owners.map(|owner| text(owner, "/uid").to_owned()).collect();
             let own = ["data", "binaryData"].into_iter().filter_map(|part| object[part].as_object()).flatten();
             let keys = keys.iter().chain(own.map(|(key, _)| key)).cloned().collect();
-            Outline { name: name.to_owned(), keys, owners, is_default: true }
+            Outline { name: name.to_owned(), keys, owners, is_default: true, is_deleted: false }
         };
         self.read(&kind.to_lowercase(), |state| {
             let stored = state.world.of_kind(if kind == "ConfigMap" { kind } else { "Secret" });

@@ -10,3 +10,5 @@ pub use afterwards::{pod_faults, size_fault};
 pub(crate) use pods::pods_of;
 pub use pods::{Level, PodSecurity, Standard};
 pub use policies::{Policies, Request};
+#[doc(hidden)]
+pub use {policies::matching::selected, quotas::refusal as quota_refusal};

@@ -6,7 +6,7 @@ use serde_json::Value as Json;
 
 use super::afterwards::{containers, path_in_pod, pod_spec};
 use crate::pod::items;
-use crate::schema::{Fault, Resource};
+use crate::schema::{Fault, Resource, resources};
 use crate::yaml::Node;
 
 /// `requests` or `limits`, and the resource.
@@ -73,4 +73,13 @@ impl Quotas {
         };
         containers(spec).filter_map(fault).collect()
     }
+}
+
+/// Returns why the quotas and limit ranges among `objects` refuse the pods of a workload.
+pub fn refusal<'j>(objects: impl Iterator<Item = &'j Json>, workload: &Json) -> Option<String> {
+    let mut quotas = Quotas::default();
+    objects.for_each(|object| quotas.add(object));
+    let node = Some(workload).filter(|_| !quotas.is_empty()).map(Node::from_json)?;
+    let resource = resources(&node).pop()?.ok()?;
+    quotas.faults(&resource).pop().map(|fault| fault.sentence)
 }

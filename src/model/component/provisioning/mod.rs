@@ -117,9 +117,17 @@ fn first_section(context: &Context, scope: &Scope) -> Option<&'static str> {
         ("groups", context.values.groups.len()),
         (quotas::SECTION, context.values.client_quotas.len()),
     ];
+    let watcher = &context.values.provisioning.watcher;
+    let is_watched = watcher.enabled && watcher.always && scope.team.is_none() && context.facts.brokers.is_some();
     let of_platform = only_of_platform.into_iter().find(|(_, entries)| scope.team.is_none() && *entries > 0);
     let of_users = users::is_any(context, scope).then_some("users");
-    scope.sections().first().copied().or(of_users).or(of_platform.map(|(section, _)| section))
+    scope
+        .sections()
+        .first()
+        .copied()
+        .or(of_users)
+        .or(of_platform.map(|(section, _)| section))
+        .or(is_watched.then_some("provisioning"))
 }
 
 fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {

@@ -1,4 +1,5 @@
-//! The Deployment that applies what starts no Job: a revert, and a new password in a Secret.
+//! The Deployment that applies what starts no Job: a revert, and a new password in a Secret. It also compares Kafka with the
+//! values, for `cpgen status`.
 //!
 //! Its pod is replaced with every change of a state. A running pod might never see values that were reverted before the
 //! kubelet updated its files, and `kubectl rollout status` would have nothing to wait for.
@@ -6,15 +7,16 @@
 use kube_verdict::source::Findings;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, json};
+use serde_json::{Map, Value, json};
 
 use super::super::derived::{add_program, program_files, program_plan, program_workload, single_strategy};
+use super::super::{connect, schema_registry};
 use super::job::{Job, LOGINS, program_name};
 use super::{COMPONENT, index};
 use crate::model::part::resources::Resources;
 use crate::model::part::workload::Workload;
 use crate::model::resolved::{
-    Context, DEPLOYMENT, Files, Instance, InstancePlan, Kafka, SecretFiles, TemplateObject, check_resources,
+    Context, DEPLOYMENT, Files, Instance, InstancePlan, Kafka, SecretFiles, TemplateObject, check_resources, env,
 };
 
 /// The pod that watches the mounted state and Secrets. All settings that are not here are those of the Jobs.
@@ -24,13 +26,16 @@ pub struct Watcher {
     /// Deploy it. `false`: a revert and a new password take effect only when a Job runs, and `restartOnFailure` has
     /// no effect.
     pub enabled: bool,
+    /// Deploy it also if the values declare no topic, user or the like, so that `cpgen status` learns of Deny ACLs, quotas
+    /// and dynamic properties.
+    pub always: bool,
     /// CPU and memory.
     pub resources: Resources,
 }
 
 impl Default for Watcher {
     fn default() -> Watcher {
-        Watcher { enabled: true, resources: Resources::of("100m", "384Mi") }
+        Watcher { enabled: true, always: false, resources: Resources::of("100m", "384Mi") }
     }
 }
 
@@ -68,17 +73,29 @@ pub fn instances(context: &Context, kafka: &Kafka, jobs: &[Job], findings: &mut 
         };
         let (some, others) = rest.split_at(rest.iter().take_while(fits).count().max(1));
         let name = if all.is_empty() { ROLE.to_owned() } else { format!("{ROLE}-{}", all.len() + 1) };
-        all.push(instance(context, kafka, &name, some));
+        let stores = all.is_empty().then(|| env("CPGEN_STORES", stores(context)));
+        all.push(instance(context, kafka, &name, some, stores));
         rest = others;
     }
     all
 }
 
-fn instance(context: &Context, kafka: &Kafka, name: &str, jobs: &[Job]) -> Instance {
+/// Returns `COMPONENT=TOPIC` for the topics in which components keep their state. Only the first watcher gets them, and
+/// inspects what belongs to no team.
+fn stores(context: &Context) -> String {
+    let registry = &context.values.schema_registry;
+    let of_registry =
+        registry.enabled.then(|| format!("{}={}", schema_registry::COMPONENT.name, schema_registry::topic(registry)));
+    let of_connect = connect::topics(context).into_iter().map(|topic| format!("{}={topic}", connect::COMPONENT.name));
+    Vec::from_iter(of_registry.into_iter().chain(of_connect)).join(" ").replace('$', "$$")
+}
+
+fn instance(context: &Context, kafka: &Kafka, name: &str, jobs: &[Job], stores: Option<Value>) -> Instance {
     let resources = context.values.provisioning.watcher.resources.clone();
     let workload = Workload { resources, heap: None, ..program_workload(context) };
     let base = program_plan(context, &COMPONENT, ROLE, &workload);
     let mut plan = InstancePlan { cluster: Some(name), update_strategy: single_strategy(), ..base };
+    plan.env.extend(stores);
     // Java itself needs much of a small container.
     plan.java.heap.percent = 50;
     let mut instance = Instance::new(context, &plan);

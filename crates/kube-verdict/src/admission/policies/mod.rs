@@ -1,7 +1,7 @@
 //! Applies ValidatingAdmissionPolicies to objects (`admission/plugin/policy/validating` of `k8s.io/apiserver`).
 
 mod expression;
-mod matching;
+pub(super) mod matching;
 mod policy;
 mod request;
 

@@ -1,0 +1,200 @@
+# The faults of the case `status::incidents`. `cause` and `undo` run in bash, with the functions of incidents.sh.
+# A name in brackets is the public report after which a fault is modelled.
+
+- name: a broker's Service is no node port (Yolean/kubernetes-kafka#13)
+  cause: patch service/orders-kafka-apps-1 replace /spec/type '"ClusterIP"'
+  writes: false
+  kind: advertised-address
+  words: orders-kafka-apps-1
+- name: a broker's Service has another targetPort (helm/charts#10434)
+  cause: patch service/orders-kafka-apps-1 replace /spec/ports/0/targetPort 19092
+  writes: false
+  kind: service-broken
+  words: "19092"
+  undo: restore
+- name: a broker's Service leads to all brokers (strimzi/strimzi.github.io#60)
+  cause: patch service/orders-kafka-apps-1 remove /spec/selector/statefulset.kubernetes.io~1pod-name
+  kind: advertised-address
+  words: orders-kafka-1
+  undo: restore
+- name: a selector has a label that the pods lack (druid-io/druid-operator#318)
+  cause: patch service/orders-kafka add /spec/selector/team '"a"'
+  kind: service-broken
+  words: selector
+  undo: patch service/orders-kafka remove /spec/selector/team
+- name: the StatefulSet is deleted without its pods (datainfrahq/druid-operator#230)
+  cause: k delete statefulset orders-kafka --cascade=orphan
+  writes: true
+  kind: workload-missing
+  words: orders-kafka-0
+  undo: restore
+- name: a workload is scaled to zero (knative/eventing#8593)
+  cause: k scale deployment orders-connect --replicas=0
+  kind: scaled-to-zero
+  words: orders-connect
+  undo: restore
+- name: a budget allows no eviction (kubedb/apimachinery#498)
+  cause: patch pdb/orders-kafka replace /spec/maxUnavailable 0
+  kind: drain-blocked
+  words: orders-kafka
+  undo: restore
+- name: a finalizer holds a pod (openshift/runbooks#214)
+  cause: patch pod/orders-kafka-2 add /metadata/finalizers '["example.com/backup"]'; k delete pod orders-kafka-2 --wait=false
+  kind: finalizer
+  words: example.com/backup
+  undo: patch pod/orders-kafka-2 remove /metadata/finalizers
+- name: admission denies new pods (elastic/cloud-on-k8s#7969)
+  cause: |
+    kubectl apply -f - <<END
+    {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: none}, spec: {
+      matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]},
+      validations: [{expression: "false", message: this toleration is not allowed}]}}
+    ---
+    {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: none}, spec: {
+      policyName: none, validationActions: [Deny]}}
+    END
+    k delete pod orders-kafka-2
+  kind: missing-pods
+  words: this toleration is not allowed
+  undo: kubectl delete validatingadmissionpolicybinding none; sleep 3; k annotate statefulset orders-kafka asked=again
+- name: another tool replaces a password (streamthoughts/jikkou#734)
+  cause: alter --user shop --add-config 'SCRAM-SHA-512=[password=random]'
+  writes: false
+  kind: declared-missing
+  words: user shop
+  undo: alter --user shop --add-config "SCRAM-SHA-512=[password=$(<password)]"
+- name: a credential is deleted (apache/kafka#8623)
+  cause: alter --user shop --delete-config SCRAM-SHA-512
+  writes: false
+  kind: declared-missing
+  words: user shop
+  undo: alter --user shop --add-config "SCRAM-SHA-512=[password=$(<password)]"
+- name: an ACL is missing (strimzi/strimzi-kafka-operator#10103)
+  cause: tool acls --remove --force --allow-principal User:shop --operation Write --topic numbers
+  writes: false
+  kind: declared-missing
+  words: user shop
+  undo: tool acls --add --allow-principal User:shop --operation Write --topic numbers
+- name: a topic refuses large records (a postmortem on dev.to)
+  cause: alter --topic numbers --add-config max.message.bytes=1500
+  writes: false
+  kind: declared-differs
+  words: max.message.bytes
+  undo: alter --topic numbers --delete-config max.message.bytes
+- name: a week of retention becomes an hour (a postmortem on amirulislamalmamun.com)
+  cause: alter --topic numbers --add-config retention.ms=3600000
+  kind: declared-differs
+  words: retention.ms
+  undo: alter --topic numbers --add-config retention.ms=604800000
+- name: a topic of events is compacted (a postmortem on vinayakg.in)
+  cause: alter --topic numbers --add-config cleanup.policy=compact
+  writes: false
+  kind: declared-differs
+  words: cleanup.policy
+  undo: alter --topic numbers --add-config cleanup.policy=delete
+- name: a renewed certificate has another subject (bitnami/charts#3572)
+  cause: issue orders-node-tls orders-node-ca renamed
+  writes: true
+  kind: certificate-refused
+  words: orders-node-tls
+  undo: restore_secrets
+- name: a renewed certificate is of an unknown CA (thomhurst/Dekaf#2260)
+  cause: issue orders-kafka-tls self orders-kafka
+  kind: certificate-refused
+  words: orders-kafka-tls
+  undo: restore_secrets
+- name: Connect's configs expire (apache/kafka#8828)
+  cause: alter --topic orders-connect-configs --add-config cleanup.policy=delete
+  kind: state-expires
+  words: orders-connect-configs
+  undo: alter --topic orders-connect-configs --add-config cleanup.policy=compact
+- name: brokers take few connections from one address (apache/kafka#19099)
+  cause: alter --broker-defaults --add-config max.connections.per.ip=20
+  kind: broker-setting
+  words: max.connections.per.ip
+  undo: alter --broker-defaults --delete-config max.connections.per.ip
+- name: a move leaves its throttle (apache/kafka#1932)
+  cause: alter --broker 1 --add-config follower.replication.throttled.rate=1000000
+  kind: throttle
+  words: broker 1
+  undo: alter --broker 1 --delete-config follower.replication.throttled.rate
+
+- name: a Deny ACL for everybody
+  cause: tool acls --add --deny-principal 'User:*' --operation Write --topic numbers
+  writes: false
+  kind: deny-acl
+  words: deny write on topic numbers
+  undo: tool acls --remove --force --deny-principal 'User:*' --operation Write --topic numbers
+- name: a tiny default quota
+  cause: alter --user-defaults --add-config producer_byte_rate=10
+  kind: client-quota
+  words: producer_byte_rate=10
+  undo: alter --user-defaults --delete-config producer_byte_rate
+- name: a producer dies in a transaction
+  cause: |
+    { printf '%02000d\n' {1..40}; sleep 20; pkill -KILL -f 'kcat .*transactional.id=shop'; } |
+      produce -X transactional.id=shop -X transaction.timeout.ms=900000 || true
+  kind: open-transaction
+  words: transaction shop
+  undo: echo last | produce -X transactional.id=shop
+- name: brokers refuse large records
+  cause: alter --broker-defaults --add-config message.max.bytes=1000
+  writes: false
+  kind: broker-setting
+  words: message.max.bytes=1000
+  undo: alter --broker-defaults --delete-config message.max.bytes
+- name: a declared topic is deleted
+  cause: tool topics --delete --topic numbers
+  writes: false
+  kind: declared-missing
+  words: topic numbers
+  undo: |
+    cpgen show values --live --name orders -n streaming --output-dir again
+    cpgen apply -f again/values.yaml -n streaming --yes 2>&1 | grep 'complete, but'
+    tool topics --create --topic numbers --partitions 6 --config retention.ms=604800000 --config cleanup.policy=delete
+- name: a certificate lacks the brokers' names
+  cause: issue orders-kafka-tls orders-client-ca orders-kafka DNS:kafka.example.com
+  writes: true
+  kind: certificate-names
+  words: keep their old certificate
+  undo: restore_secrets
+- name: a ResourceQuota blocks a pod
+  cause: k create quota small --hard=pods=1; k delete pod orders-kafka-2
+  kind: quota
+  words: small
+  undo: k delete quota small; k annotate statefulset orders-kafka quota=gone
+- name: a user's Secret is deleted
+  cause: k delete secret shop
+  kind: missing-secret
+  words: Secret shop
+  undo: restore_secrets
+- name: all Services are deleted
+  cause: k delete services --all
+  writes: false
+  kind: service-missing
+  words: orders-kafka-headless
+- name: a mounted ConfigMap is deleted
+  cause: k delete configmap orders-kafka-config
+  kind: missing-configmap
+  words: orders-kafka-config
+- name: a broker is frozen
+  cause: signal STOP
+  kind: no-answer
+  words: orders-kafka-2
+  undo: signal CONT
+- name: root owns a partition
+  cause: chown -R root "$(logs)/numbers-0"; chmod 700 "$(logs)/numbers-0"; k delete pod orders-kafka-2
+  kind: disk-permission
+  words: numbers-0
+  undo: chown -R --reference="$(logs)" "$(logs)/numbers-0"; k delete pod orders-kafka-2
+- name: one disk is of another cluster
+  cause: sed -i.own 's/^cluster.id=.*/cluster.id=AAAAAAAAAAAAAAAAAAAAAw/' "$(logs)/meta.properties"; k delete pod orders-kafka-2
+  kind: cluster-id
+  words: keep the cluster id
+  undo: mv "$(logs)"/meta.properties{.own,}; k delete pod orders-kafka-2
+- name: all PVCs are being deleted
+  cause: k delete pvc --all --wait=false
+  writes: true
+  kind: pvc-deleting
+  words: disk0-orders-kafka-0
+  lasts: true

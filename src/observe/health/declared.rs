@@ -1,0 +1,137 @@
+//! Is Kafka as the values say? The watchers find out, and this words their findings.
+
+use std::collections::BTreeMap;
+
+use kube_verdict::source::{counted, shell_word};
+use serde_json::Value;
+
+use super::kafka::Kafka;
+use super::{Findings, Kind, Problem};
+use crate::observe::limits::TRANSACTION_SECONDS;
+use crate::observe::read::watcher::{Found, Inspection};
+use crate::observe::{Fact, Observation, pod};
+
+const CHECK: &str = "Kafka against the values";
+const NO_WATCHER: &str = "no watcher runs; `provisioning.watcher.always` starts one";
+pub(super) const REPAIR: &str =
+    "Set `provisioning.repair: true` and apply, so that a Job corrects all drift. Or change the values.";
+
+/// Below so many bytes a second, a move hardly keeps up with the writes.
+const SLOWEST_THROTTLE: u64 = 100 * 1024;
+
+pub fn judge(observation: &Observation, inspections: &BTreeMap<String, Fact<Inspection>>, findings: &mut Findings) {
+    if inspections.is_empty() {
+        findings.skip(CHECK, NO_WATCHER);
+    }
+    for (watcher, inspection) in inspections {
+        let Some(inspection) = findings.wanted(CHECK, inspection) else { continue };
+        inspection.unchecked.iter().for_each(|(check, reason)| findings.skip(check, reason));
+        let log = format!("kubectl logs -n {} {watcher} --tail=50", observation.namespace);
+        for found in &inspection.found {
+            let Some((is_broken, finding)) = worded(observation, found) else { continue };
+            findings.add(is_broken, if finding.next.is_empty() { finding.next(&log) } else { finding });
+        }
+        for (kind, count) in &inspection.omitted {
+            findings
+                .skip(&format!("{} of the kind {kind}", counted(*count, "further finding")), "the watcher omits them");
+        }
+    }
+}
+
+/// Returns the problems about declared entries.
+pub fn lacking(observation: &Observation, inspections: &BTreeMap<String, Fact<Inspection>>) -> Vec<Problem> {
+    let mut findings = Findings::default();
+    judge(observation, inspections, &mut findings);
+    findings.problems.into_iter().filter(|problem| problem.kind == Kind::DeclaredMissing).collect()
+}
+
+/// Returns a finding, and true if it is a problem. A newer watcher may have kinds that this cpgen lacks.
+fn worded(observation: &Observation, found: &Found) -> Option<(bool, Problem)> {
+    let Found { r#type, name, text, .. } = found;
+    let kind = serde_json::from_value(Value::from(found.kind.as_str())).unwrap_or(Kind::DeclaredDiffers);
+    let subject = if name == "*" { format!("every {type}") } else { format!("{type} {name}") };
+    let finding = |what: &str| Problem::new(kind, &subject, what).cause(text);
+    let describe = |entity: &str| tool(observation, "kafka-configs", &format!("--describe {entity}"));
+    let of_topic = || describe(&format!("--topic {}", shell_word(name)));
+    let reset = "Unless it is intended, remove it with `kafka-configs --alter --delete-config`.";
+    let drift = |what: &str| finding(what).cause(&text.replacen("it would", "a repair would", 1)).fix(REPAIR);
+    Some(match kind {
+        Kind::DeclaredMissing if r#type == "user" => (true, drift("lacks its declared password or ACLs")),
+        Kind::DeclaredMissing => (true, drift("declared, but missing")),
+        // Until the component has started, nobody has created its topics.
+        Kind::StateMissing if !observation.servers().any(|pod| pod::component(pod) == r#type && pod::is_ready(pod)) => {
+            return None;
+        }
+        Kind::StateMissing => {
+            let problem =
+                Problem::new(kind, &format!("topic {name}"), format!("missing, and {type} keeps its state there"));
+            let fix =
+                "The pods that run have the only copy. Export it through their REST API before any of them restarts.";
+            (true, problem.fix(fix).next(tool(observation, "kafka-topics", "--list")))
+        }
+        Kind::StateExpires => {
+            let fix = "Set `cleanup.policy=compact` with `kafka-configs --alter`. Records that have expired are lost.";
+            (true, finding("holds state, but deletes old records").fix(fix).next(of_topic()))
+        }
+        Kind::DenyAcl => {
+            let fix = "A Deny wins over every Allow. Unless it is intended, remove it with `kafka-acls --remove`.";
+            let list = tool(observation, "kafka-acls", &format!("--list --principal {}", shell_word(name)));
+            (false, finding("has a Deny ACL that the values lack").fix(fix).next(list))
+        }
+        Kind::ClientQuota => {
+            let types = Vec::from_iter(r#type.split('+').map(|one| match one {
+                "user" => "--entity-type users",
+                "ip" => "--entity-type ips",
+                _ => "--entity-type clients",
+            }));
+            (false, finding("has a quota that the values lack").fix(reset).next(describe(&types.join(" "))))
+        }
+        Kind::BrokerSetting => {
+            let entity =
+                if name == "*" { "--broker-defaults".to_owned() } else { format!("--broker {}", shell_word(name)) };
+            (false, finding("a dynamic property overrides the values").fix(reset).next(describe(&entity)))
+        }
+        Kind::TopicSetting => {
+            (false, finding("has a property that refuses or loses records").fix(reset).next(of_topic()))
+        }
+        Kind::OpenTransaction => {
+            let what = format!("open for more than {TRANSACTION_SECONDS} s, so `read_committed` consumers wait");
+            let fix = "Start its producer again, which aborts it, or wait for its timeout.";
+            let arguments = format!("describe --transactional-id {}", shell_word(name));
+            (false, finding(&what).fix(fix).next(tool(observation, "kafka-transactions", &arguments)))
+        }
+        _ => (false, drift("differs from the values")),
+    })
+}
+
+/// Warns of throttles that no move needs, or that let no move end.
+pub fn throttles(observation: &Observation, kafka: &Kafka, has_running_job: bool, findings: &mut Findings) {
+    let (Fact::Known(throttles), Fact::Known(moving)) = (&kafka.throttles, &kafka.moving) else { return };
+    for throttle in throttles {
+        // Nothing reports a move between two disks, but such a throttle slows no follower either.
+        let Some(rate) = throttle.value.parse::<u64>().ok().filter(|_| throttle.property.contains("throttled")) else {
+            continue;
+        };
+        let text = match moving {
+            0 if !has_running_job => "throttles replication, although no partition moves",
+            1.. if rate < SLOWEST_THROTTLE => "throttles a move so much that it may never end",
+            _ => continue,
+        };
+        let (subject, entity) = match throttle.broker {
+            Some(id) => (format!("broker {id}"), format!("--broker {id}")),
+            None => ("every broker".to_owned(), "--broker-defaults".to_owned()),
+        };
+        let warning = Problem::new(Kind::Throttle, &subject, text).cause(&format!("{}={rate}", throttle.property));
+        let fix =
+            "A replica that falls behind may not catch up. Remove it with `kafka-configs --alter --delete-config`.";
+        findings.warning(warning.fix(fix).next(tool(observation, "kafka-configs", &format!("--describe {entity}"))));
+    }
+}
+
+/// Returns the command that runs one of Kafka's tools in a broker, with the login of the brokers. Empty if there is no broker.
+pub(super) fn tool(observation: &Observation, name: &str, arguments: &str) -> String {
+    let brokers = observation.servers().filter(|pod| pod::component(pod) == "kafka");
+    let Some(broker) = brokers.min_by_key(|pod| !pod::is_ready(pod)) else { return String::new() };
+    let login = observation.tool_login.as_deref().unwrap_or("--bootstrap-server localhost:9091");
+    format!("kubectl exec -n {} {} -- {name} {login} {arguments}", observation.namespace, pod::name(broker))
+}

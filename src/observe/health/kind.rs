@@ -1,0 +1,109 @@
+//! The kinds of problems and warnings, and their order. docs/reference/status.md describes each.
+
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Kind {
+    // Would each pod come back?
+    PvcDeleting,
+    PvcLost,
+    BeingDeleted,
+    WorkloadMissing,
+    MissingSecret,
+    MissingConfigmap,
+    MissingServiceAccount,
+    Quota,
+    DrainBlocked,
+    // Can a client get through?
+    ServiceMissing,
+    ServiceBroken,
+    ScaledToZero,
+    AdvertisedAddress,
+    NetworkPolicy,
+    Dns,
+    ListenerClosed,
+    CertificateNames,
+    CertificateRefused,
+    CertificateExpired,
+    CertificateExpires,
+    // Pods and their disks.
+    DiskFull,
+    DiskFailed,
+    DiskPermission,
+    ClusterId,
+    Unschedulable,
+    MissingStorageClass,
+    MissingPriorityClass,
+    MissingClass,
+    Image,
+    Configuration,
+    CannotStart,
+    OutOfMemory,
+    Crash,
+    Finalizer,
+    LogRecovery,
+    NoAnswer,
+    MissingPods,
+    #[default]
+    NotReady,
+    Stopping,
+    Waiting,
+    Restarted,
+    // The quorum and the partitions.
+    QuorumLost,
+    ControllerBehind,
+    BrokerState,
+    BrokerFenced,
+    OfflinePartitions,
+    UnderMinIsr,
+    UnderReplicated,
+    HangingTransaction,
+    // Is Kafka as the values say?
+    DeclaredMissing,
+    StateMissing,
+    StateExpires,
+    DeclaredDiffers,
+    DenyAcl,
+    ClientQuota,
+    BrokerSetting,
+    TopicSetting,
+    OpenTransaction,
+    Throttle,
+    // Work.
+    JobFailed,
+    JobStuck,
+    JobRetries,
+    RunnerFailed,
+    ConnectorFailed,
+    QueryFailed,
+    MirrorUnreachable,
+    MirrorStalled,
+    MirrorBehind,
+    UnfinishedPlan,
+}
+
+/// A problem can cause those of a later layer, and not the other way round.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Layer {
+    /// The objects around the pods.
+    Objects,
+    /// Brokers, controllers and ZooKeeper servers with a known fault.
+    Nodes,
+    Quorum,
+    /// Those that start or stop, which may be for lack of a quorum.
+    UnreadyNodes,
+    Partitions,
+    /// Topics, users and settings.
+    Content,
+    /// The other pods, and their work.
+    #[default]
+    Clients,
+    Waiting,
+}
+
+impl Layer {
+    pub fn is_outside_pods(self) -> bool {
+        matches!(self, Layer::Objects | Layer::Content)
+    }
+}

@@ -1,0 +1,94 @@
+//! Can a client get through? The certificates that servers mount have the names that clients dial.
+
+use std::collections::BTreeMap;
+
+use kube_verdict::pod::items;
+use serde_json::Value;
+
+use super::{Findings, Kind, Problem, listed};
+use crate::manifest::json::text;
+use crate::observe::certificate::Certificate;
+use crate::observe::read::surroundings::{INGRESS, SERVICE, Surroundings};
+use crate::observe::{Fact, Interior, Observation, pod};
+
+const ISSUE: &str = "Issue it again with the names of `cpgen show requirements`. Restart no pod before that.";
+
+pub fn judge(observation: &Observation, around: &Surroundings, findings: &mut Findings) {
+    let interiors = || observation.interiors.iter().filter_map(|(pod, interior)| Some((pod, Fact::known(interior)?)));
+    let leaves: BTreeMap<&str, &Certificate> =
+        interiors().flat_map(|(_, seen)| &seen.leaves).map(|(key, leaf)| (key.as_str(), leaf)).collect();
+    let mut reported: Vec<String> = Vec::new();
+    for server in observation.servers() {
+        for (prefix, key) in pod::chains(server) {
+            let Some(leaf) = leaves.get(key.as_str()).filter(|_| !reported.contains(&key)) else { continue };
+            let Some((host, is_broken)) = lacking_host(observation, around, server, prefix, leaf) else { continue };
+            let is_kept = interiors().any(|(_, seen)| seen.refusals.contains_key(prefix));
+            let effect = match is_kept {
+                true => "brokers keep their old certificate, but serve this one after a restart",
+                false => "clients that verify the host name cannot connect",
+            };
+            let finding = Problem::new(Kind::CertificateNames, &key, format!("the certificate lacks the name {host}"))
+                .cause(&format!("{effect}; it is for {}", listed(&leaf.names)));
+            findings.add(is_broken || is_kept, finding.fix(ISSUE).next(describe(observation, &key)));
+            reported.push(key);
+        }
+    }
+    for server in observation.servers() {
+        let Some(Fact::Known(Interior { refusals, .. })) = observation.interiors.get(pod::name(server)) else {
+            continue;
+        };
+        for (prefix, key) in pod::chains(server).into_iter().filter(|(_, key)| !reported.contains(key)) {
+            let Some(reason) = refusals.get(prefix) else { continue };
+            let problem =
+                Problem::new(Kind::CertificateRefused, &key, "pods keep their old certificate until they restart");
+            let fix = "Correct the Secret, or put its old content back. Restart no pod before that.";
+            findings.problem(problem.cause(reason).fix(fix).next(describe(observation, &key)));
+        }
+    }
+}
+
+fn describe(observation: &Observation, key: &str) -> String {
+    format!("kubectl describe -n {} secret {}", observation.namespace, key.split('/').next().unwrap_or(key))
+}
+
+/// Returns a host of a server that its certificate lacks, and true unless clients are known to do without it.
+fn lacking_host(
+    observation: &Observation,
+    around: &Surroundings,
+    server: &Value,
+    prefix: &str,
+    leaf: &Certificate,
+) -> Option<(String, bool)> {
+    if let Some(listener) = prefix.strip_prefix("listener.name.") {
+        let mut addresses = observation.advertised(server).into_iter();
+        let address = addresses.find(|own| Some(own.listener.as_str()) == listener.strip_suffix('.'))?;
+        // No certificate can follow the IPs of nodes, and `cpgen render` has said so.
+        let is_name = address.host.parse::<std::net::IpAddr>().is_err() && !address.is_loopback();
+        let is_verified = is_name && observation.templates(server).is_some_and(|own| !own.ignores_names);
+        return (!leaf.covers(&address.host)).then_some((address.host, is_verified));
+    }
+    let probes = ["readinessProbe", "livenessProbe"].map(|probe| &pod::main(server)[probe]["httpGet"]["scheme"]);
+    // Without a prefix, the others have the certificate with which they log in to Kafka.
+    let is_of_server =
+        ["schema-registry", "rest-proxy"].contains(&pod::component(server)) || probes.contains(&&"HTTPS".into());
+    if prefix != "listeners.https." && !(prefix.is_empty() && is_of_server && pod::component(server) != "connect") {
+        return None;
+    }
+    let is_own = |object: &&Value| observation.owns(object) && pod::component(object) == pod::component(server);
+    let services = Vec::from_iter(around.all(SERVICE).iter().filter(is_own));
+    let is_for_service = |service: &&Value| {
+        let (name, namespace) = (pod::name(service), &observation.namespace);
+        let long = format!("{name}.{namespace}.svc");
+        [name.to_owned(), format!("{name}.{namespace}"), format!("{long}.cluster.local")]
+            .iter()
+            .any(|host| leaf.covers(host))
+            || leaf.names.iter().any(|own| own.starts_with(&long) || own.starts_with(&format!("*.{namespace}.svc")))
+    };
+    let mut rules = around.all(INGRESS).iter().filter(is_own).flat_map(|ingress| items(&ingress["spec"], "rules"));
+    if services.iter().any(is_for_service) || rules.any(|rule| leaf.covers(text(rule, "/host"))) {
+        return None;
+    }
+    // Behind a load balancer, it may have a name that the cluster does not know.
+    let is_inside = services.iter().all(|service| service["spec"]["type"] == "ClusterIP");
+    Some((format!("{}.{}.svc", pod::name(services.first()?), observation.namespace), is_inside))
+}

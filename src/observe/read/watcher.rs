@@ -1,0 +1,106 @@
+//! Reads what the provisioning watchers publish about Kafka. java/README.md describes the files.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+use super::survey::compact;
+use super::{at_once, why};
+use crate::cluster::{Exec, Kubectl};
+use crate::observe::{Fact, pod};
+
+const FORMAT: u32 = 1;
+/// A watcher pauses for two minutes at most, and an inspection of an unreachable Kafka takes a while.
+const OLDEST_SECONDS: i64 = 600;
+const TIMEOUT: Duration = Duration::from_secs(60);
+
+/// The result of one watcher's latest inspection.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct Inspection {
+    format: u32,
+    time: i64,
+    pub found: Vec<Found>,
+    /// The number of further findings of each kind.
+    pub omitted: BTreeMap<String, u64>,
+    /// The reason for each check that the watcher could not make.
+    pub unchecked: BTreeMap<String, String>,
+    /// Throttles and cordons, as broker, property and value.
+    pub settings: Option<Vec<(String, String, String)>>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct Found {
+    pub kind: String,
+    /// What `name` names: `topic`, `user`, `broker` and so on.
+    pub r#type: String,
+    pub name: String,
+    pub text: String,
+}
+
+/// Returns the inspection of each watcher among the pods. With `is_fresh`, each inspects first.
+pub fn inspections(
+    kubectl: &dyn Kubectl,
+    namespace: &str,
+    pods: &[Value],
+    is_fresh: bool,
+) -> BTreeMap<String, Fact<Inspection>> {
+    let judged = |read: Result<(i64, Inspection), String>| match read {
+        Ok((_, inspection)) if inspection.format != FORMAT => {
+            Fact::Unknown("the watcher is of a newer cpgen".to_owned())
+        }
+        Ok((now, inspection)) if now.saturating_sub(inspection.time) > OLDEST_SECONDS => {
+            Fact::Unknown("the watcher has not inspected Kafka for ten minutes".to_owned())
+        }
+        Ok((_, inspection)) => Fact::Known(inspection),
+        Err(reason) => Fact::Unknown(reason),
+    };
+    let read = published(kubectl, namespace, pods, "cpgen-findings.json", is_fresh);
+    read.into_iter().map(|(watcher, read)| (watcher, judged(read))).collect()
+}
+
+/// Returns the properties that topics have set themselves, as far as the watchers have read them.
+pub(crate) fn topic_configs(kubectl: &dyn Kubectl, namespace: &str, pods: &[Value]) -> Fact<Value> {
+    let read = published::<BTreeMap<String, Value>>(kubectl, namespace, pods, "cpgen-topics.json", true);
+    if read.is_empty() {
+        return Fact::Unknown("no provisioning watcher runs".to_owned());
+    }
+    let all: Result<Vec<_>, String> = read.into_iter().map(|(_, read)| read).collect();
+    all.map_or_else(Fact::Unknown, |all| Fact::Known(all.into_iter().flat_map(|(_, topics)| topics).collect()))
+}
+
+/// Returns the time in the pod of each watcher, and its file.
+fn published<T: DeserializeOwned + Send>(
+    kubectl: &dyn Kubectl,
+    namespace: &str,
+    pods: &[Value],
+    file: &str,
+    is_fresh: bool,
+) -> Vec<(String, Result<(i64, T), String>)> {
+    let script = compact([include_str!("watcher.sh")]);
+    let read = |watcher: &Value| {
+        if !pod::is_running(watcher) {
+            return Err("the watcher does not run".to_owned());
+        }
+        let request = Exec {
+            namespace,
+            pod: pod::name(watcher),
+            container: pod::main(watcher)["name"].as_str(),
+            script: &script,
+            arguments: &[file, if is_fresh { "fresh" } else { "latest" }],
+            timeout: TIMEOUT,
+        };
+        let output = kubectl.exec(&request).map_err(|error| why(&error))?;
+        if output.trim() == "none" {
+            return Err("the watcher is starting, or of cpgen 0.3 or older".to_owned());
+        }
+        let parsed = |(time, content): (&str, &str)| Some((time.parse().ok()?, serde_json::from_str(content).ok()?));
+        output.split_once('\n').and_then(parsed).ok_or("the watcher's answer is not understood".to_owned())
+    };
+    let watchers = Vec::from_iter(pods.iter().filter(|pod| pod::is_watcher(pod) && pod::is_server(pod)));
+    at_once(&watchers, |watcher| (pod::name(watcher).to_owned(), read(watcher)))
+}
