@@ -19,6 +19,7 @@ mod failover;
 mod gitops;
 mod growing;
 mod helm;
+mod incidents;
 mod judging;
 mod migrating;
 mod misfortune;
@@ -160,6 +161,7 @@ pub const CASES: &[&[Case]] = &[
     tiering::CASES,
     confluent::CASES,
     status::CASES,
+    incidents::CASES,
     failover::CASES,
     backup::CASES,
     bitnami::CASES,
