@@ -99,18 +99,30 @@ pub fn awaited(log: &str) -> Option<String> {
 
 /// Says how far a broker is with the recovery of its logs, unless it is done or has shut down cleanly.
 pub fn recovery(log: &str) -> Option<String> {
-    let is_unclean = log.contains("Recovering unflushed segment") || log.contains("no clean shutdown file was found");
+    let is_unclean = recovered_segment(log).is_some() || log.contains("no clean shutdown file was found");
     let is_done =
         |line: &str| line.contains(" logs in ") && line.contains("Loaded ") || line.contains("Logs loading complete");
     if !is_unclean || log.lines().any(is_done) {
         return None;
     }
-    // `Completed load of Log(...) with 1 segments in 9ms (7/50 completed in /var/lib/kafka/disk0)`
-    let counts =
-        log.lines().rev().find_map(|line| line.rsplit_once(" completed in ")?.0.rsplit_once('(')?.1.split_once('/'));
-    let progress = counts
-        .map_or("no partition is done yet".to_owned(), |(done, all)| format!("{done} of {all} partitions are done"));
+    let progress =
+        log.lines().rev().find_map(loaded).map_or("no partition is done yet".to_owned(), |(_, (done, all))| {
+            format!("{done} of {all} partitions are done")
+        });
     Some(format!("log recovery after an unclean shutdown: {progress}"))
+}
+
+/// Returns the disk, and how many of how many logs it has loaded, for a line such as
+/// `Completed load of Log(...) with 1 segments in 9ms (7/50 completed in /var/lib/kafka/disk0)`.
+pub fn loaded(line: &str) -> Option<(&str, (u64, u64))> {
+    let (before, after) = line.rsplit_once(" completed in ")?;
+    let (done, total) = before.rsplit_once('(')?.1.split_once('/')?;
+    Some((after.split_once(')')?.0, (done.parse().ok()?, total.parse().ok()?)))
+}
+
+/// Returns what names the last segment that a node has begun to recover.
+pub fn recovered_segment(log: &str) -> Option<&str> {
+    log.lines().rev().find_map(|line| line.split_once("Recovering unflushed segment")?.1.split('"').next())
 }
 
 /// Returns the first difference that a drift report names, and the number of the others.

@@ -10,7 +10,7 @@ pub(crate) mod health;
 pub(crate) mod history;
 pub(crate) mod limits;
 mod listener;
-mod log;
+pub(crate) mod log;
 mod metrics;
 pub(crate) mod owner;
 pub(crate) mod pod;

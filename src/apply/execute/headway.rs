@@ -12,6 +12,7 @@ use super::uid;
 use crate::apply::look::Connection;
 use crate::cluster::{Logs, at_once};
 use crate::observe::health::kafka::LOG_SIZE;
+use crate::observe::log::{loaded, recovered_segment};
 use crate::observe::rollout::pods_of;
 use crate::observe::{self, Fact, Observation, pod, roll};
 use crate::overview::bytes;
@@ -104,9 +105,7 @@ impl Headway {
             sentences.extend(estimate.map(|rest| format!("{name} has loaded {done} of {total} logs in {disk}{rest}")));
         }
         // One large log takes long, and has a line for each segment.
-        let segment = log.lines().rev().find_map(|line| Some(line.split_once("Recovering unflushed segment ")?.1));
-        let segment = segment.and_then(|rest| rest.split('"').next());
-        let recovers = self.is_new(pod, segment).then(|| format!("{name} recovers its logs"));
+        let recovers = self.is_new(pod, recovered_segment(log)).then(|| format!("{name} recovers its logs"));
         sentences.into_iter().min().or(recovers)
     }
 
@@ -159,11 +158,4 @@ impl Headway {
 
 fn is_provisioning(pod: &Value) -> bool {
     pod::component(pod) == "provisioning" && pod::creator(pod).0 == "Job"
-}
-
-/// Reads the end of a line such as `Completed load of Log(...) in 3ms (12/40 completed in /var/lib/kafka/data)`.
-fn loaded(line: &str) -> Option<(&str, (u64, u64))> {
-    let (before, after) = line.rsplit_once(" completed in ")?;
-    let (done, total) = before.rsplit_once('(')?.1.split_once('/')?;
-    Some((after.split_once(')')?.0, (done.parse().ok()?, total.parse().ok()?)))
 }
