@@ -65,7 +65,7 @@ impl Headway {
             let sentence =
                 if is_provisioning(pod) { self.of_provisioning(pod, &log) } else { self.of_loading(pod, &log, now) };
             let sentence = sentence.or_else(|| {
-                let read = || observe::read(kubectl, namespace, &cluster.platform).ok().flatten();
+                let read = || observe::read(kubectl, namespace, &cluster.platform, observe::Depth::Pods).ok().flatten();
                 let broker = Some(pod).filter(|pod| pod::component(pod) == "kafka")?;
                 self.of_catching_up(observation.get_or_insert_with(read).as_ref()?, broker, now)
             });
