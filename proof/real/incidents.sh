@@ -41,6 +41,9 @@ issue() {
   refresh
 }
 
+# Prints the end of the log of each broker that has restarted.
+crashes() { for pod in orders-kafka-{0..2}; do k logs "$pod" --previous --tail=25 || true; done; }
+
 # Prints the folder with the logs of the last broker.
 logs() { dirname "$(grep -rlx --include=meta.properties 'node.id=2' "${disks[@]}" | head -n 1)"; }
 

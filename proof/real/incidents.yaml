@@ -11,12 +11,10 @@
   writes: false
   kind: service-broken
   words: "19092"
-  undo: restore
 - name: a broker's Service leads to all brokers (strimzi/strimzi.github.io#60)
   cause: patch service/orders-kafka-apps-1 remove /spec/selector/statefulset.kubernetes.io~1pod-name
   kind: advertised-address
   words: orders-kafka-1
-  undo: restore
 - name: a selector has a label that the pods lack (druid-io/druid-operator#318)
   cause: patch service/orders-kafka add /spec/selector/team '"a"'
   kind: service-broken
@@ -27,12 +25,10 @@
   writes: true
   kind: workload-missing
   words: orders-kafka-0
-  undo: restore
 - name: a workload is scaled to zero (knative/eventing#8593)
   cause: k scale deployment orders-connect --replicas=0
   kind: scaled-to-zero
   words: orders-connect
-  undo: restore
 - name: a budget allows no eviction (kubedb/apimachinery#498)
   cause: patch pdb/orders-kafka replace /spec/maxUnavailable 0
   kind: drain-blocked
@@ -100,7 +96,8 @@
   undo: restore_secrets
 - name: a renewed certificate is of an unknown CA (thomhurst/Dekaf#2260)
   cause: issue orders-kafka-tls self orders-kafka
-  kind: certificate-refused
+  writes: false
+  kind: certificate-untrusted
   words: orders-kafka-tls
   undo: restore_secrets
 - name: Connect's configs expire (apache/kafka#8828)
@@ -132,8 +129,8 @@
   undo: alter --user-defaults --delete-config producer_byte_rate
 - name: a producer dies in a transaction
   cause: |
-    { printf '%02000d\n' {1..40}; sleep 20; pkill -KILL -f 'kcat .*transactional.id=shop'; } |
-      produce -X transactional.id=shop -X transaction.timeout.ms=900000 || true
+    kcat=(timeout -s KILL 15 "${kcat[@]}")
+    { printf '%02000d\n' {1..40}; sleep 20; } | produce -X transactional.id=shop -X transaction.timeout.ms=900000 || true
   kind: open-transaction
   words: transaction shop
   undo: echo last | produce -X transactional.id=shop

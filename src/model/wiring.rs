@@ -53,6 +53,15 @@ pub fn facts(values: &Values, metadata: Metadata) -> Facts {
     }
 }
 
+/// Returns the topics in which components keep their state, each behind the name of its component.
+pub(crate) fn state_topics(context: &Context) -> Vec<(&'static str, String)> {
+    let registry = &context.values.schema_registry;
+    let of_registry =
+        registry.enabled.then(|| (schema_registry::COMPONENT.name, schema_registry::topic(registry).to_owned()));
+    let of_connect = connect::topics(context).into_iter().map(|topic| (connect::COMPONENT.name, topic));
+    of_registry.into_iter().chain(of_connect).collect()
+}
+
 /// Returns `host:port` of the first `count` pods of a StatefulSet.
 fn pods(values: &Values, component: &Component, count: u32, port: u32) -> Vec<String> {
     let name = object_name(values, component, None);

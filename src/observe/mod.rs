@@ -150,8 +150,8 @@ pub(crate) struct Interior {
     pub disks: BTreeMap<String, (u64, u64)>,
     /// When each mounted certificate expires, in seconds since 1970, by `SECRET/KEY`.
     pub certificates: BTreeMap<String, Fact<i64>>,
-    /// The first certificate of each chain, by `SECRET/KEY`.
-    pub leaves: BTreeMap<String, Certificate>,
+    /// The certificates of each chain and of each list of CAs, by `SECRET/KEY`.
+    pub contents: BTreeMap<String, Vec<Certificate>>,
     /// Why the pod has not loaded a renewed certificate, by the prefix of its properties.
     pub refusals: BTreeMap<String, String>,
 }

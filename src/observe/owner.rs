@@ -79,3 +79,13 @@ fn of_object(object: &Value) -> Option<Owner> {
         .or_else(argo)
         .or_else(helm)
 }
+
+/// Returns a field manager that has set a field of `spec` since the platform's own manager last wrote the object.
+pub fn later_editor<'v>(object: &'v Value, field: &str) -> Option<&'v str> {
+    let entries = || kube_verdict::pod::items(&object["metadata"], "managedFields");
+    let label = format!("f:{}", crate::model::resolved::PLATFORM_LABEL);
+    let is_own = |entry: &&Value| entry["fieldsV1"]["f:metadata"]["f:labels"][&label].is_object();
+    let applied = entries().filter(is_own).filter_map(|entry| entry["time"].as_str()).max()?;
+    let has_set = |entry: &&Value| entry["fieldsV1"]["f:spec"][format!("f:{field}")].is_object();
+    entries().filter(has_set).find(|entry| entry["time"].as_str() > Some(applied))?["manager"].as_str()
+}

@@ -21,6 +21,14 @@ fn add(site: &mut Site, kind: &str, spec: Value, status: Value) {
     site.around.push(json!({ "kind": kind, "metadata": metadata, "spec": spec, "status": status }));
 }
 
+/// Lets `kubectl edit` own a field of an applied object.
+fn edited(object: &mut Value, field: &str) {
+    let own = json!({ "time": PAST, "fieldsV1": { "f:metadata": { "f:labels": { "f:cpgen.dev/platform": {} } } } });
+    let fields = json!({ "f:spec": { format!("f:{field}"): {} } });
+    let later = json!({ "manager": "kubectl-edit", "time": "2026-01-02T00:00:00Z", "fieldsV1": fields });
+    object["metadata"]["managedFields"] = json!([own, later]);
+}
+
 fn mbean(site: &Site, pod: &str, name: &str, value: u64) {
     site.answers(pod).mbeans.insert(format!("kafka.{name}"), value);
 }
@@ -95,6 +103,7 @@ const CLIENTS: &[Fault] = &[
     ("service-missing", |site| site.delete("Service", "orders-connect")),
     ("service-broken", |site| site.other("Service", "orders-kafka")["spec"]["selector"]["a"] = json!("b")),
     ("service-broken", |site| site.other("Service", "orders-connect")["spec"]["ports"][0]["targetPort"] = json!(1)),
+    ("warning:service-changed", |site| edited(site.other("Service", "orders-kafka"), "internalTrafficPolicy")),
     ("scaled-to-zero", |site| {
         site.object("orders-connect")["spec"]["replicas"] = json!(0);
         site.delete("Pod", "orders-connect-0");
@@ -186,6 +195,12 @@ const STRICT: &[Fault] = &[
     ("certificate-refused", |site| {
         site.write(BROKER, "tmp/cpgen-certificate-refused-v1.txt", "listener.name.internal.\tthe key is another one's");
     }),
+    ("certificate-untrusted", |site| {
+        let (key, mut other) = (rcgen::KeyPair::generate().unwrap(), rcgen::CertificateParams::default());
+        other.distinguished_name.push(rcgen::DnType::CommonName, "another CA");
+        let other = other.self_signed(&key).unwrap().pem();
+        mount(site, |path| if path.starts_with("orders-kafka-tls/ca.crt") { other.clone() } else { certificate(300) });
+    }),
     ("certificate-expired", |site| mount(site, |_| certificate(-1))),
     ("warning:certificate-expires", |site| mount(site, |_| certificate(3))),
 ];
@@ -241,6 +256,12 @@ fn each_pod_would_come_back() {
 #[test]
 fn a_client_gets_through() {
     try_all(&format!("{KAFKA}{WATCHED}"), CLIENTS);
+    let no_node_port: Fault = ("advertised-address", |site| {
+        let service = site.other("Service", "orders-kafka-external-1");
+        service["spec"]["type"] = json!("ClusterIP");
+        edited(service, "type");
+    });
+    try_all(&KAFKA.replace("kafka: { ", super::EXPOSED), &[no_node_port]);
     try_all("security: { mode: strict }\nkafka: { replicas: 3 }", STRICT);
 }
 

@@ -541,6 +541,8 @@ fn provisioning() -> Vec<Case> {
         case("watcher.enabled", json!({ "watcher": { "enabled": false } }), |i| {
             !i.pod().is_null() && i.get("Deployment", "-watcher").is_null()
         }),
+        case("watcher.always", json!({ "watcher": { "always": true } }), |i| !i.get("Deployment", "-watcher").is_null())
+            .top(json!({ "topics": { "greetings": null } })),
         case("watcher.resources", json!({ "watcher": { "resources": { "requests": { "cpu": "7m" }, "limits": { "memory": "1Gi" } } } }), |i| {
             let resources = &i.objects.pod("orders-provisioning-watcher")["containers"][0]["resources"];
             resources["requests"]["cpu"] == "7m" && resources["limits"]["memory"] == "1Gi"

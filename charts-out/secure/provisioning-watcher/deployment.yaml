@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: b43c8256b2bbdd1b582075ec3248e6bc
+        cpgen.dev/config-checksum: "18cbb70b0aa251fa76fcaf05c0384c15"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -87,6 +87,8 @@ spec:
           value: "-Xms192m -Xmx192m"
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
+        - name: CPGEN_STORES
+          value: schema-registry=_schemas connect=orders-connect-configs connect=orders-connect-offsets connect=orders-connect-status
         - name: HOSTNAME
           valueFrom:
             fieldRef:

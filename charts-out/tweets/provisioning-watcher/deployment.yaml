@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "75a427e3bac77a08ec2c0c86d83be874"
+        cpgen.dev/config-checksum: a815f8e48dc716f7612a40f111df0bc8
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
@@ -65,6 +65,8 @@ spec:
           value: "-Xms192m -Xmx192m"
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
+        - name: CPGEN_STORES
+          value: connect=tweets-connect-configs connect=tweets-connect-offsets connect=tweets-connect-status
         - name: HOSTNAME
           valueFrom:
             fieldRef:

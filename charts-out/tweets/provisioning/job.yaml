@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-d1788dba44
+  name: tweets-provisioning-d57ce20ccf
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "2d231312c82561360fe332e49426843c"
+        cpgen.dev/config-checksum: "2fa5f832d64466aabe186835c8c84a53"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

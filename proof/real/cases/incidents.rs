@@ -33,7 +33,7 @@ struct Incident {
     writes: Option<bool>,
     kind: String,
     words: String,
-    /// Empty if the `next` command repairs it, or if nothing does.
+    /// Empty if the `next` command repairs it.
     #[serde(default)]
     undo: String,
     /// True if the platform stays broken.
@@ -61,6 +61,7 @@ impl Scene<'_> {
             ensure!(code == 0 && seen["warnings"] == json!([]) && is_checked, "{}", findings.join("\n"));
             self.shell("writes").map(drop)
         })
+        .with_context(|| self.shell("crashes").unwrap_or_default())
     }
 
     /// Returns how long it took until the finding came first.
@@ -81,8 +82,16 @@ impl Scene<'_> {
             ensure!(written.is_ok() == wanted, "writes: {written:?}");
         }
         let next = finding["next"].as_str().unwrap_or_default();
-        let answer = if next.contains("cpgen apply") { " --yes" } else { "" };
-        self.shell(&format!("cd \"$(mktemp -d -p .)\"; {next}{answer}")).context("its next command fails")?;
+        // The documented Role is enough for a command that only looks.
+        let pasted = match next {
+            _ if next.contains("cpgen apply") => format!("{next} --yes"),
+            _ if next.contains(" pv") => next.to_owned(),
+            _ => format!("KUBECONFIG={} {next}", self.reader.kubeconfig.display()),
+        };
+        self.shell(&format!("cd \"$(mktemp -d -p .)\"; {pasted}")).context("its next command fails")?;
+        if next.contains("cpgen apply") && incident.undo.is_empty() {
+            self.is_clean().context("its next command does not repair it")?;
+        }
         Ok(took)
     }
 }
@@ -131,13 +140,16 @@ fn incidents(stand: &mut Stand) -> Result<String> {
     scene.is_clean()?;
     for incident in all.iter().filter(|incident| chosen.split(',').any(|part| incident.name.contains(part))) {
         let result = scene.diagnose(incident);
-        eprintln!("==== {}: {result:.0?}", incident.name);
+        eprintln!("==== {}: {:.0?}", incident.name, result.as_ref().map_err(|error| format!("{error:#}")));
         match result {
             Ok(took) => times.push(took.as_secs()),
             Err(_) => wrong.push(incident.name.as_str()),
         }
         if !incident.lasts {
-            scene.shell(&incident.undo).and_then(|_| scene.is_clean()).context(incident.name.clone())?;
+            scene
+                .shell(if incident.undo.is_empty() { "restore" } else { &incident.undo })
+                .and_then(|_| scene.is_clean())
+                .context(incident.name.clone())?;
         }
     }
     ensure!(wrong.is_empty(), "{} are right, but not: {}", times.len(), wrong.join("; "));

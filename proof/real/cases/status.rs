@@ -63,7 +63,7 @@ fn healthy(stand: &mut Stand) -> Result<Platform> {
 /// Somebody who has only the documented Role.
 pub struct Reader<'c> {
     cluster: &'c Cluster,
-    kubeconfig: PathBuf,
+    pub kubeconfig: PathBuf,
 }
 
 impl Reader<'_> {
@@ -82,7 +82,7 @@ impl Reader<'_> {
 
     /// Returns the exit code and the platform.
     pub fn look(&self) -> Result<(i32, Value)> {
-        let said = pipe(status(self.cluster, &["-o", "json", "--kubeconfig"])?.arg(&self.kubeconfig), "")?;
+        let said = pipe(status(self.cluster, &["-o", "json"])?.env("KUBECONFIG", &self.kubeconfig), "")?;
         let mut all: Value = serde_json::from_str(&said.text).context(said.errors)?;
         Ok((said.code, all["platforms"][0].take()))
     }

@@ -54,7 +54,7 @@ fn worded(observation: &Observation, found: &Found) -> Option<(bool, Problem)> {
     let describe = |entity: &str| tool(observation, "kafka-configs", &format!("--describe {entity}"));
     let of_topic = || describe(&format!("--topic {}", shell_word(name)));
     let reset = "Unless it is intended, remove it with `kafka-configs --alter --delete-config`.";
-    let drift = |what: &str| finding(what).cause(&text.replacen("it would", "a repair would", 1)).fix(REPAIR);
+    let drift = |what: &str| finding(what).cause(&text.replacen("it would", "in a repair, it would", 1)).fix(REPAIR);
     Some(match kind {
         Kind::DeclaredMissing if r#type == "user" => (true, drift("lacks its declared password or ACLs")),
         Kind::DeclaredMissing => (true, drift("declared, but missing")),

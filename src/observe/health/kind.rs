@@ -18,6 +18,7 @@ pub enum Kind {
     // Can a client get through?
     ServiceMissing,
     ServiceBroken,
+    ServiceChanged,
     ScaledToZero,
     AdvertisedAddress,
     NetworkPolicy,
@@ -25,6 +26,7 @@ pub enum Kind {
     ListenerClosed,
     CertificateNames,
     CertificateRefused,
+    CertificateUntrusted,
     CertificateExpired,
     CertificateExpires,
     // Pods and their disks.

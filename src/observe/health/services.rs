@@ -9,6 +9,7 @@ use crate::manifest::json::text;
 use crate::model::Values;
 use crate::model::component::COMPONENTS;
 use crate::observe::listener::Advertised;
+use crate::observe::owner::later_editor;
 use crate::observe::read::surroundings::{INGRESS, SERVICE, SLICE, Surroundings};
 use crate::observe::rollout::pods_of;
 use crate::observe::{Observation, pod};
@@ -171,6 +172,14 @@ fn addresses(observation: &Observation, service: &Value, workload: &Value, findi
         let fix = "Its events say why. The cluster needs a controller for load balancers, and a free address.";
         findings.problem(problem.fix(fix).next(super::workloads::describe(observation, service)));
     }
+    for field in ["type", "ports", "externalTrafficPolicy", "internalTrafficPolicy", "loadBalancerSourceRanges"] {
+        let Some(manager) = later_editor(service, field) else { continue };
+        let warning =
+            Problem::new(Kind::ServiceChanged, &subject, format!("its `{field}` differs from what was applied"));
+        let fix = "Clients may not reach it as before. Put the change into the values, or undo it.";
+        let next = super::workloads::describe(observation, service);
+        findings.warning(warning.cause(&format!("{manager} has set it")).fix(fix).next(next));
+    }
     for port in ports(service).filter(|_| pod::name(service) == pod::name(workload) && spec["type"] == "ClusterIP") {
         let Some(usual) = pod::port(template(workload), text(port, "/name")).filter(|usual| port["port"] != *usual)
         else {
@@ -258,7 +267,8 @@ fn advertised(
         let has_port = |(service, entry): &(&Value, &Value)| match text(service, "/spec/type") {
             "NodePort" => entry["nodePort"] == *port,
             "LoadBalancer" => entry["port"] == *port,
-            _ => true,
+            // A router of the user leads to it, unless it was rendered with another type.
+            _ => later_editor(service, "type").is_none(),
         };
         let cause = match ways.first() {
             None => "no Service leads to this listener of the broker".to_owned(),

@@ -1,10 +1,11 @@
-//! Can a client get through? The certificates that servers mount have the names that clients dial.
+//! Can a client get through? The certificates that servers mount have the names that clients dial, and a CA that they trust.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kube_verdict::pod::items;
 use serde_json::Value;
 
+use super::quorum::template;
 use super::{Findings, Kind, Problem, listed};
 use crate::manifest::json::text;
 use crate::observe::certificate::Certificate;
@@ -15,12 +16,14 @@ const ISSUE: &str = "Issue it again with the names of `cpgen show requirements`.
 
 pub fn judge(observation: &Observation, around: &Surroundings, findings: &mut Findings) {
     let interiors = || observation.interiors.iter().filter_map(|(pod, interior)| Some((pod, Fact::known(interior)?)));
-    let leaves: BTreeMap<&str, &Certificate> =
-        interiors().flat_map(|(_, seen)| &seen.leaves).map(|(key, leaf)| (key.as_str(), leaf)).collect();
+    let contents: BTreeMap<&String, &Vec<Certificate>> = interiors().flat_map(|(_, seen)| &seen.contents).collect();
     let mut reported: Vec<String> = Vec::new();
     for server in observation.servers() {
         for (prefix, key) in pod::chains(server) {
-            let Some(leaf) = leaves.get(key.as_str()).filter(|_| !reported.contains(&key)) else { continue };
+            let Some(leaf) = contents.get(&key).and_then(|chain| chain.first()).filter(|_| !reported.contains(&key))
+            else {
+                continue;
+            };
             let Some((host, is_broken)) = lacking_host(observation, around, server, prefix, leaf) else { continue };
             let is_kept = interiors().any(|(_, seen)| seen.refusals.contains_key(prefix));
             let effect = match is_kept {
@@ -43,6 +46,28 @@ pub fn judge(observation: &Observation, around: &Surroundings, findings: &mut Fi
                 Problem::new(Kind::CertificateRefused, &key, "pods keep their old certificate until they restart");
             let fix = "Correct the Secret, or put its old content back. Restart no pod before that.";
             findings.problem(problem.cause(reason).fix(fix).next(describe(observation, &key)));
+        }
+    }
+    untrusted(observation, &contents, findings);
+}
+
+/// Finds certificates that are not of the CA beside them in their Secret, although other pods verify them with it.
+fn untrusted(observation: &Observation, contents: &BTreeMap<&String, &Vec<Certificate>>, findings: &mut Findings) {
+    let mounted = Vec::from_iter(observation.workloads().map(|workload| pod::certificates(template(workload))));
+    let secret = |key: &str| key.split('/').next().unwrap_or_default().to_owned();
+    let chains = BTreeSet::from_iter(mounted.iter().flatten().filter(|(_, file)| !file.is_trust).map(|(key, _)| key));
+    for key in chains {
+        // A pod with both may use the CA for its own clients.
+        let of_clients = mounted.iter().filter(|files| !files.contains_key(key)).flatten();
+        let beside = of_clients.filter(|(other, file)| file.is_trust && secret(other) == secret(key));
+        let cas = Vec::from_iter(beside.filter_map(|(other, _)| contents.get(other).copied()).flatten());
+        let is_trusted = |link: &Certificate| cas.iter().any(|ca| link.may_descend_from(ca));
+        if !cas.is_empty() && contents.get(key).is_some_and(|chain| !chain.is_empty() && !chain.iter().any(is_trusted))
+        {
+            let problem = Problem::new(Kind::CertificateUntrusted, key, "clients do not trust its issuer")
+                .cause("they verify it with the CA in the same Secret, which has not signed it")
+                .fix("Put the old certificate back, or add the missing intermediate CA. A new CA needs a plan.");
+            findings.problem(problem.next(describe(observation, key)));
         }
     }
 }

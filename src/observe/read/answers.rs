@@ -103,8 +103,7 @@ fn add_certificates(interior: &mut Interior, pod: &Value, key: &str, answer: Res
     let all: Result<Vec<Certificate>, String> =
         answer.and_then(|lines| certificate::parse(lines).ok_or("it is no valid certificate".to_owned()));
     let is_trust = pod::certificates(pod).get(key).is_some_and(|file| file.is_trust);
-    let leaf = all.iter().flatten().next().filter(|_| !is_trust);
-    interior.leaves.extend(leaf.map(|leaf| (key.to_owned(), leaf.clone())));
+    interior.contents.extend(all.iter().map(|all| (key.to_owned(), all.clone())));
     let ends = all.map(|all| all.into_iter().map(|one| one.not_after));
     let end = ends.map(|ends| if is_trust { ends.max() } else { ends.min() }).transpose();
     interior.certificates.extend(end.map(|end| (key.to_owned(), fact(end))));

@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use super::super::derived::{add_program, program_files, program_plan, program_workload, single_strategy};
-use super::super::{connect, schema_registry};
 use super::job::{Job, LOGINS, program_name};
 use super::{COMPONENT, index};
 use crate::model::part::resources::Resources;
@@ -18,6 +17,7 @@ use crate::model::part::workload::Workload;
 use crate::model::resolved::{
     Context, DEPLOYMENT, Files, Instance, InstancePlan, Kafka, SecretFiles, TemplateObject, check_resources, env,
 };
+use crate::model::wiring::state_topics;
 
 /// The pod that watches the mounted state and Secrets. All settings that are not here are those of the Jobs.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
@@ -83,11 +83,8 @@ pub fn instances(context: &Context, kafka: &Kafka, jobs: &[Job], findings: &mut 
 /// Returns `COMPONENT=TOPIC` for the topics in which components keep their state. Only the first watcher gets them, and
 /// inspects what belongs to no team.
 fn stores(context: &Context) -> String {
-    let registry = &context.values.schema_registry;
-    let of_registry =
-        registry.enabled.then(|| format!("{}={}", schema_registry::COMPONENT.name, schema_registry::topic(registry)));
-    let of_connect = connect::topics(context).into_iter().map(|topic| format!("{}={topic}", connect::COMPONENT.name));
-    Vec::from_iter(of_registry.into_iter().chain(of_connect)).join(" ").replace('$', "$$")
+    let pairs = state_topics(context).into_iter().map(|(component, topic)| format!("{component}={topic}"));
+    Vec::from_iter(pairs).join(" ").replace('$', "$$")
 }
 
 fn instance(context: &Context, kafka: &Kafka, name: &str, jobs: &[Job], stores: Option<Value>) -> Instance {
