@@ -68,4 +68,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "95cf90e591f5201daf70c84991f12599"
+  checksum: "17756f3b6ac94be0e2f953a8a95ad2b7"

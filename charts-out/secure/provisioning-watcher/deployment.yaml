@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "95cf90e591f5201daf70c84991f12599"
+        cpgen.dev/config-checksum: "17756f3b6ac94be0e2f953a8a95ad2b7"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -87,6 +87,8 @@ spec:
           value: "-Xms192m -Xmx192m"
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
+        - name: CPGEN_STORES
+          value: schema-registry=_schemas connect=orders-connect-configs connect=orders-connect-offsets connect=orders-connect-status
         - name: HOSTNAME
           valueFrom:
             fieldRef:

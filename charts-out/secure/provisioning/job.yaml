@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-9664087878
+  name: orders-provisioning-147e410b1e
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "532378b67a4df47520bedb3991697cdd"
+        cpgen.dev/config-checksum: "57a64c410f45915ff3b80a134a454276"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -59,4 +59,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "81272dd0ea37051d3cba7e96c0ac9a36"
+  checksum: c2ae3901b0e68ac4b065dc11b93fa01f

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "81272dd0ea37051d3cba7e96c0ac9a36"
+        cpgen.dev/config-checksum: c2ae3901b0e68ac4b065dc11b93fa01f
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
@@ -65,6 +65,8 @@ spec:
           value: "-Xms192m -Xmx192m"
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
+        - name: CPGEN_STORES
+          value: connect=tweets-connect-configs connect=tweets-connect-offsets connect=tweets-connect-status
         - name: HOSTNAME
           valueFrom:
             fieldRef:

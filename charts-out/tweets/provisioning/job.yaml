@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-953f939b88
+  name: tweets-provisioning-b5a3201515
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "743528452b0c04f79b7621a7ea912bb2"
+        cpgen.dev/config-checksum: a650a4498e42c76e1f71232af8bb3528
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
