@@ -36,10 +36,11 @@ fn large_values_are_spread_and_roll_back() {
     let mut world = lab.installed("small");
     assert_eq!((format(&world), parts(&world).len()), ("1", 0));
     lab.ends(&mut world, "-f old.yaml", 0, &["complete"]);
-    assert_eq!((format(&world), parts(&world).len()), ("2", 2));
+    // The large values take two parts, and the small ones at the start of the plan take one.
+    assert_eq!((format(&world), parts(&world).len()), ("2", 3));
     // A kill between the two parts of the new values.
     assert_eq!(lab.run(&mut world, "-f new.yaml", End::AfterWrites(1)).code, None);
-    assert_eq!(parts(&world).len(), 3);
+    assert_eq!(parts(&world).len(), 4);
     let kept = lab.ends(&mut world.clone(), "-f old.yaml", 0, &["complete"]).deleted;
     assert_eq!(kept.len(), 1, "the part that nothing names goes");
     let said = lab.ends(&mut world, "-f new.yaml", 0, &["`kafka.env.A` changes from a to b"]).said;
