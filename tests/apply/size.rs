@@ -51,9 +51,10 @@ fn large_values_are_spread_and_roll_back() {
     let mut damaged = world.clone();
     damaged.objects.retain(|name, _| !name.name.contains("-stored-") || name.name.ends_with("-1"));
     lab.ends(&mut damaged, "-f old.yaml", 0, &["orders-stored-* is missing or broken", "complete"]);
-    assert!(!lab.ends(&mut damaged, "-f old.yaml", 0, &["complete"]).said.contains("missing"));
+    let said = lab.ends(&mut damaged, "-f old.yaml", 0, &["complete"]).said;
+    assert!(!said.contains("missing or broken"), "{said}");
 
-    lab.ends(&mut world, "uninstall", 0, &["complete"]);
+    lab.ends(&mut world, "uninstall orders", 0, &["complete"]);
     assert_eq!(parts(&world).len(), 0);
 }
 
