@@ -101,6 +101,8 @@ fn installed(stand: &mut Stand) -> Result<Platform> {
     let resources = json!({ "requests": { "cpu": "20m" }, "limits": { "memory": "768Mi" } });
     let mut values = shop(&stand.cluster);
     values["kafka"]["roles"] = json!(["broker", "controller"]);
+    // A dynamic `message.max.bytes` restarts the log cleaner, and this small heap cannot hold two of its usual buffers.
+    values["kafka"]["config"] = json!({ "log.cleaner.dedupe.buffer.size": 16 << 20 });
     values["connect"] = json!({ "enabled": true, "replicas": 1, "minReadySeconds": 1, "resources": resources });
     values["topics"]["numbers"]["config"] = json!({ "retention.ms": 604_800_000, "cleanup.policy": "delete" });
     values["users"]["shop"]["acls"][1] = json!({ "transactionalId": "shop", "operations": ["Write"] });

@@ -124,7 +124,8 @@ pub fn throttles(observation: &Observation, kafka: &Kafka, has_running_job: bool
         let warning = Problem::new(Kind::Throttle, &subject, text).cause(&format!("{}={rate}", throttle.property));
         let fix =
             "A replica that falls behind may not catch up. Remove it with `kafka-configs --alter --delete-config`.";
-        findings.warning(warning.fix(fix).next(tool(observation, "kafka-configs", &format!("--describe {entity}"))));
+        let describe = tool(observation, "kafka-configs", &format!("--describe {entity}"));
+        findings.warning(warning.fix(fix).next(describe));
     }
 }
 
