@@ -19,9 +19,9 @@ use crate::real::build::command::{command, run};
 trials![values_are_refused_where_kafka_refuses_them, tables_are_those_of_kafka, files_are_read_as_java_reads_them];
 
 /// The release for each minor version.
-pub const RELEASES: [&str; 17] = [
+pub const RELEASES: [&str; 18] = [
     "2.6.3", "2.7.2", "2.8.2", "3.0.2", "3.1.2", "3.2.3", "3.3.2", "3.4.1", "3.5.2", "3.6.2", "3.7.2", "3.8.1",
-    "3.9.2", "4.0.0", "4.1.1", "4.2.0", "4.3.1",
+    "3.9.2", "4.0.0", "4.1.1", "4.2.0", "4.3.1", "4.4.0",
 ];
 
 const COPY: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";

@@ -221,3 +221,12 @@ fn no_input_panics() {
         }
     }
 }
+
+#[test]
+fn nothing_is_denied_to_a_version_beyond_the_tables() {
+    let next = Version { minor: Version::NEWEST.minor + 1, ..Version::NEWEST };
+    assert_eq!(fix(Server::Topic, Version { major: 4, minor: 4 }, "remote.copy.lag.ms", "1"), "right");
+    assert_eq!(fix(Server::Topic, Version::NEWEST, "invented.later", "1"), "error[unknown-property] remove it");
+    let unless = format!("warning[unknown-property] unless Kafka {next} has added it, remove it");
+    assert_eq!(fix(Server::Topic, next, "invented.later", "1"), unless);
+}

@@ -49,6 +49,12 @@ pub fn judge_name(server: Server, version: Version, name: &str) -> Option<Mistak
             .or_else(|| mistyped(server, version, name))
             .or_else(|| refused_as_unknown(server, version, name))?,
     };
+    if version > Version::NEWEST && mistake.rule == "unknown-property" {
+        let known = server.title(table::line(server, version));
+        let sentence = format!("{known}, the newest that cpgen knows, has no property `{}`", excerpt(name));
+        let fix = format!("unless {} has added it, {}", server.title(version), mistake.fix);
+        return Some(Mistake { severity: Severity::Warning, sentence, fix, ..mistake });
+    }
     Some(Mistake { severity: if must_know(server, name) { Severity::Error } else { Severity::Warning }, ..mistake })
 }
 

@@ -13,7 +13,7 @@ impl Version {
     /// The oldest version with a table.
     pub const OLDEST: Version = Version { major: 2, minor: 6 };
     /// The newest version with a table.
-    pub const NEWEST: Version = Version { major: 4, minor: 3 };
+    pub const NEWEST: Version = Version { major: 4, minor: 4 };
 
     /// Returns the version of Kafka in a version of Confluent Platform: 7.9 contains 3.9.
     pub fn of_platform(major: u32, minor: u32) -> Version {
