@@ -35,6 +35,7 @@ final class ConnectorsTest {
 
     private volatile String connectorState = "PAUSED";
     private volatile String taskState = "RUNNING";
+    private volatile boolean isBeforeKafka3;
     private FakeKafka kafka = new FakeKafka();
     private HttpServer server;
     private long clock;
@@ -45,19 +46,24 @@ final class ConnectorsTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             String verb = exchange.getRequestURI().getPath().replaceAll(".*/", "");
-            if (!exchange.getRequestMethod().equals("GET")) changes.add(verb);
+            boolean isOfTask = exchange.getRequestURI().getPath().contains("/tasks/0/");
+            if (!exchange.getRequestMethod().equals("GET")) changes.add(isOfTask ? verb + " task" : verb);
             if (verb.equals("stop")) connectorState = "STOPPED";
             if (verb.equals("pause")) connectorState = "PAUSED";
             Object status = Map.of(
                     "connector",
                     Map.of("state", connectorState),
                     "tasks",
-                    List.of(Map.of("state", taskState, "trace", TRACE)));
+                    List.of(Map.of("id", 0, "state", taskState, "trace", TRACE)));
             Object all = Map.of("a", Map.of("info", Map.of("config", Map.of("name", "a")), "status", status));
             // Each Job has its own client. Beyond 200 idle connections, this server would close them without a word.
             exchange.getResponseHeaders().set("Connection", "close");
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(Json.text(all).getBytes(UTF_8));
+            if (isBeforeKafka3 && verb.equals("restart")) {
+                exchange.sendResponseHeaders(204, -1);
+            } else {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(Json.text(verb.equals("status") ? status : all).getBytes(UTF_8));
+            }
             exchange.close();
         });
         server.start();
@@ -108,6 +114,20 @@ final class ConnectorsTest {
         restarts.follow(List.of(state));
         restarts.check(Duration.ZERO);
         assertTrue(lines.get(0).endsWith("failed: no driver for jdbc:x://db;password=(redacted)"), lines.get(0));
+    }
+
+    @Test
+    void anOldConnectRestartsEachFailedTask() throws Exception {
+        isBeforeKafka3 = true;
+        connectorState = "RUNNING";
+        taskState = "FAILED";
+        State state = values(null).state;
+        state.connectors.get("a").state = "running";
+        state.connectors.get("a").restartOnFailure = true;
+        Restarts restarts = new Restarts(line -> {});
+        restarts.follow(List.of(state));
+        restarts.check(Duration.ZERO);
+        assertEquals(List.of("restart", "restart task"), changes);
     }
 
     @Test

@@ -50,7 +50,14 @@ final class Connect {
 
     /** Restarts what has failed of a connector. Connect keeps its target state, so this never ends a pause. */
     void restartFailed(String name) throws IOException, InterruptedException {
-        change("POST", "/" + Server.path(name) + "/restart?includeTasks=true&onlyFailed=true", null);
+        String path = "/" + Server.path(name);
+        Answer answer = send("POST", path + "/restart?includeTasks=true&onlyFailed=true", null);
+        // Before Kafka 3.0, Connect ignores the parameters, restarts only the connector, and answers without a body.
+        if (answer.good().status != 204) return;
+        for (JsonNode task : send("GET", path + "/status", null).good().body.path("tasks")) {
+            if (task.path("state").asText().equals("FAILED"))
+                change("POST", path + "/tasks/" + task.path("id").asInt() + "/restart", null);
+        }
     }
 
     /** Returns the state in a connector's status, in lower case as in the values. */
