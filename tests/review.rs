@@ -51,8 +51,18 @@ fn a_point_of_no_return_is_a_risk_that_the_values_accept_for_one_version() {
 
 #[test]
 fn each_stage_without_a_rollback_is_a_risk_until_it_has_run() {
+    let pinned = |pin: &str| format!("platform: {{ version: 7.9.2 }}; kafka: {{ config: {{ {pin} }} }}");
     for (old, new, rule) in [
         ("platform: { version: 7.8.0 }", "platform: { version: 7.9.2 }", Some("protocol")),
+        (&pinned("inter.broker.protocol.version: '2.7'"), &pinned(""), Some("protocol")),
+        (
+            &pinned("inter.broker.protocol.version: '2.7'"),
+            &pinned("inter.broker.protocol.version: 3.5-IV2"),
+            Some("protocol"),
+        ),
+        (&pinned("inter.broker.protocol.version: '3.9'"), &pinned(""), None),
+        (&pinned("log.message.format.version: 0.10.2"), &pinned(""), Some("message-format")),
+        (&pinned("log.message.format.version: '2.7'"), &pinned(""), None),
         ("", "kraft: { quorum: upgrade }", Some("quorum-upgrade")),
         ("kraft: { quorum: upgrade }", "kraft: { quorum: dynamic }", None),
         (UPGRADE, &format!("{UPGRADE}; kafka: {{ config: {{ num.io.threads: 9 }} }}"), None),

@@ -98,7 +98,17 @@ const REGISTRY: [(Class, &[&str]); 6] = [
     ),
     (
         Class::PointOfNoReturn,
-        &["empty", "final", "metadata", "migration-final", "promote", "protocol", "quorum-upgrade", "upgrade"],
+        &[
+            "empty",
+            "final",
+            "message-format",
+            "metadata",
+            "migration-final",
+            "promote",
+            "protocol",
+            "quorum-upgrade",
+            "upgrade",
+        ],
     ),
 ];
 

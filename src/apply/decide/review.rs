@@ -59,7 +59,8 @@ pub(crate) fn review(diff: &mut Diff, change: Change, rendering: &Request) -> Re
     let (stages, written) = staging::needed(diff, sides, &Request { accepted: &names, ..*rendering });
     let plan = if let Some(Stages::Planned(plan)) = &stages { Some(plan) } else { None };
     plan.inspect(|plan| staging::follow(diff, plan, is_staged));
-    staging::add_points_of_no_return(diff, plan, is_staged);
+    let at_once = written.as_ref().map(|written| &written.plan).filter(|plan| staging::raises_format(plan));
+    staging::add_points_of_no_return(diff, plan.or(at_once), is_staged);
 
     let (mut accepted, mut open) = (Vec::new(), Vec::new());
     let mut is_open = |objection: Objection| {

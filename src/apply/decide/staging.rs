@@ -116,6 +116,11 @@ fn id(diff: &Diff, object: &str) -> Option<Id> {
     })
 }
 
+/// True if a plan raises what brokers speak or write. That needs no Job and no second stage, so only the plan shows it.
+pub fn raises_format(plan: &Plan) -> bool {
+    plan.stages.iter().any(|stage| ["protocol", "message-format"].contains(&stage.name()))
+}
+
 /// Adds a risk for each stage without a rollback, and for each Job that cannot be undone.
 pub fn add_points_of_no_return(diff: &mut Diff, plan: Option<&Plan>, has_runner: bool) {
     let mut points: Vec<(&'static str, String)> = Vec::new();

@@ -1,5 +1,6 @@
 //! A new version: first ZooKeeper or the controllers, then the brokers, then their clients, and last what cannot be undone.
 
+use kafka_verdict::property::Version;
 use kube_verdict::source::Findings;
 
 use crate::model::Metadata;
@@ -12,10 +13,25 @@ use crate::plan::edit::below;
 use crate::plan::step::{Back, Step, Way};
 
 const PROTOCOL: &str = "inter.broker.protocol.version";
+const MESSAGE_FORMAT: &str = "log.message.format.version";
+/// No later version has another format of records.
+const LAST_FORMAT: Version = Version { major: 0, minor: 11 };
 const METADATA_VERSION: [&str; 2] = ["kraft", "metadataVersion"];
 
 fn is_upgrade(old: &PlatformVersion, new: &PlatformVersion) -> bool {
     old != new && old.minor() <= new.minor()
+}
+
+/// Returns the highest version that brokers have for a property. Without a value, it is their own.
+fn level(state: &State, property: &str) -> Option<Version> {
+    let brokers = state.platform.cluster.pools.iter().filter(|pool| pool.roles.is_broker);
+    let own = of_kafka(state.kafka_version());
+    brokers.map(|pool| pool.workload.config.get(property).and_then(|pin| Version::parse(pin)).unwrap_or(own)).max()
+}
+
+fn raises_format(now: &State, target: &State) -> bool {
+    let [old, new] = [now, target].map(|state| level(state, MESSAGE_FORMAT).map(|format| format.min(LAST_FORMAT)));
+    now.platform.metadata == Metadata::Zookeeper && old < new
 }
 
 /// Gives a component what goes with its new version: image, logging, Java options, and no property that has been removed.
@@ -24,9 +40,16 @@ fn follow(key: &str, now: &State, target: &State, next: &mut Side) {
         for setting in ["image", "logging", "jvmOptions"] {
             next.take(&below(&section, &[setting]), &target.side);
         }
+        // Control Center has this disk from version 8 on.
+        if key == "controlCenter" && now.version(&now.values.control_center.version).has_zookeeper() {
+            next.take(&below(&section, &["storage", "prometheus"]), &target.side);
+        }
         for property in now.side.keys(&below(&section, &["config"])) {
             let path = below(&section, &["config", property]);
-            if !target.side.has(&path) && !super::listeners::is_security(property) && property != PROTOCOL {
+            let has_stage = super::listeners::is_security(property)
+                || property == PROTOCOL
+                || property == MESSAGE_FORMAT && raises_format(now, target);
+            if !target.side.has(&path) && !has_stage {
                 next.put(&path, None);
             }
         }
@@ -90,15 +113,30 @@ pub(in crate::plan) fn on_zookeeper(draft: &mut Draft) -> Result<(), Findings> {
             clients(draft)?;
         }
     }
-    if upgrades || migrates {
-        let (now, _, mut next) = draft.sides();
-        now.side.sections("kafka").iter().for_each(|pool| next.take(&below(pool, &["config", PROTOCOL]), &target.side));
+    // Brokers that go back to an older version would first raise the protocol to that of the newer one.
+    let stays = start.kafka_version().minor() == version.minor();
+    let raises_protocol = stays && level(&start, PROTOCOL) < level(&target, PROTOCOL);
+    if upgrades || migrates || raises_protocol {
+        let next = with_property_of_target(draft, PROTOCOL);
         let about =
             "The brokers begin to speak the protocol of their version. Wait until you are sure that you keep it.";
         let back = Back::Never("Older brokers do not understand what has been written with the new protocol.");
         draft.push(Step { back, ..Step::new("protocol", "Raise the inter-broker protocol", about) }, next)?;
     }
+    if raises_format(&start, &target) {
+        let next = with_property_of_target(draft, MESSAGE_FORMAT);
+        let about = "The brokers begin to write a newer format of records. First upgrade all consumers.";
+        let back = Back::Never("The records that have been written keep the new format.");
+        draft.push(Step { back, ..Step::new("message-format", "Raise the message format", about) }, next)?;
+    }
     Ok(())
+}
+
+/// Returns the current values, in which all pools have a property as in the target.
+fn with_property_of_target(draft: &Draft, property: &str) -> Side {
+    let (now, target, mut next) = draft.sides();
+    now.side.sections("kafka").iter().for_each(|pool| next.take(&below(pool, &["config", property]), &target.side));
+    next
 }
 
 /// Upgrades a platform that uses KRaft.
