@@ -98,3 +98,54 @@ fn the_report_has_three_formats() {
     );
     assert!(markdown.stderr.contains("a\\|b"), "{}", markdown.stderr);
 }
+
+#[test]
+fn a_release_without_brokers_keeps_its_ids() {
+    for (component, id) in [
+        ("cp-kafka-connect", "group.id=rel\\n"),
+        ("cp-ksql-server", "ksql.service.id=rel\\n"),
+        ("cp-schema-registry", "schema.registry.group.id=schema-registry\\n"),
+    ] {
+        let values = "imageTag: 7.9.0\nkafka: { bootstrapServers: \"PLAINTEXT://bus.example.com:9092\" }\n";
+        let imported = run(values, &["--component", component, "--release", "rel", "-n", "kafka"]);
+        assert_eq!(imported.code, 0, "{}", imported.stderr);
+        let rendered = Folder::with(&[("values.yaml", &imported.stdout)]).run(&["render", "-o", "json"]);
+        assert!(
+            rendered.stdout.contains(id) && !rendered.stderr.contains("shared-id"),
+            "{component}: {}",
+            rendered.stderr
+        );
+    }
+}
+
+#[test]
+fn what_a_takeover_would_lose_or_cannot_do_is_open() {
+    for (values, line) in [
+        (
+            "cp-kafka: {}\nglobal: { kafka: { ssl: { enabled: true } } }",
+            "open global.kafka.ssl.enabled: Confluent's chart ignores",
+        ),
+        ("cp-kafka: {}\nglobal: { kafka: { ssl: { enabled: false, type: JKS } } }", "unknown global.kafka.ssl.type"),
+        ("cp-kafka: { imageTag: 5.3.1 }", "open cp-kafka.imageTag: Kafka below 2.4"),
+        ("cp-kafka: { imageTag: 5.4.1 }", "needs a licence"),
+        ("cp-ksql-server: { imageTag: 5.4.1 }", "open cp-ksql-server.imageTag: ksqlDB below 0.7"),
+    ] {
+        let said = run(values, &["--release", "rel", "--upgrade-to", "7.9.11"]).stderr;
+        assert!(said.contains(line) && said.contains(" open ") == line.starts_with("open"), "{values}: {said}");
+    }
+}
+
+#[test]
+fn the_default_release_gets_no_rack_and_a_plan_to_version_8() {
+    let old = run("{}", &["--release", "rel", "-n", "kafka", "--upgrade-to", "7.9.11"]).stdout;
+    let new = old.replace("version: 7.9.11", "version: 8.3.0").replace("metadata: zookeeper", "metadata: kraft");
+    let new =
+        String::from_iter(new.split_inclusive('\n').filter(|line| !line.contains("inter.broker.protocol.version")));
+    let folder = Folder::with(&[
+        ("old.yaml", &old),
+        ("new.yaml", &format!("{new}kraft: {{ clusterId: eojffXEiJXlsuG6QB6v77w }}\n")),
+    ]);
+    assert!(!folder.run(&["render", "-f", "old.yaml", "--kube-version", "1.35"]).stdout.contains("broker.rack="));
+    let planned = folder.run(&["plan", "change", "old.yaml", "new.yaml"]);
+    assert!(planned.code == 0 && planned.stderr.contains("new-platform"), "{}{}", planned.stdout, planned.stderr);
+}

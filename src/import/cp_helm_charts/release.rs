@@ -153,9 +153,44 @@ pub fn convert(found: ReleaseValues, options: &Options) -> Imported {
     if release.single.is_none() {
         beside_the_charts(release.values, &mut report);
     }
+    keep_ids(&release, &mut draft);
+    report.lines.iter_mut().for_each(|line| suspect_fork(release.values, line));
     shared::notes(&release, &draft, &mut report);
     report.sort();
     Imported { text: shared::header(&release, &found.values) + &write(&draft), report }
+}
+
+/// Writes the ids that the chart has derived. On an external Kafka, cpgen derives none, and another id would start a second cluster.
+fn keep_ids(release: &Release, draft: &mut Draft) {
+    let ids: [(&str, &[&str], &str); 4] = [
+        ("cp-kafka-connect", &["connect", "groupId"], &release.name),
+        ("cp-ksql-server", &["ksql", "serviceId"], &release.name),
+        ("cp-schema-registry", &["schemaRegistry", "config", "schema.registry.group.id"], "schema-registry"),
+        ("cp-schema-registry", &["schemaRegistry", "config", "kafkastore.topic"], "_schemas"),
+    ];
+    let is_external = release.adopts() && draft.item(&["external", "kafka"]).is_some();
+    for (_, path, id) in ids.into_iter().filter(|(chart, ..)| is_external && release.has(chart)) {
+        if draft.get(path).is_none() {
+            draft.set(path, id, "what the release runs with");
+        }
+    }
+}
+
+/// Opens the line of an unknown key about TLS or logins. A fork of the chart may read it, and the takeover would drop its effect.
+fn suspect_fork(values: &Tree, line: &mut Line) {
+    const WORDS: [&str; 9] = ["ssl", "tls", "sasl", "auth", "jaas", "keystore", "truststore", "kerberos", "scram"];
+    let (path, key) = (Vec::from_iter(line.key.split('.')), line.key.to_lowercase());
+    let is_off = |length: usize| {
+        let switch = values.get(&[&path[..length], &["enabled"]].concat()).or(values.get(&path[..length]));
+        switch.and_then(helm::truth) == Some(false)
+    };
+    if matches!(line.fate, Fate::Unknown(_))
+        && WORDS.iter().any(|word| key.contains(word))
+        && !(1..=path.len()).any(is_off)
+    {
+        let why = "Confluent's chart ignores this key. If you run a fork that reads it, set TLS and logins in the values before the takeover";
+        line.fate = Fate::Open(why.into());
+    }
 }
 
 fn head(release: &Release, found: &ReleaseValues) -> Draft {

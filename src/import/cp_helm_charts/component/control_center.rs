@@ -100,5 +100,6 @@ fn finish(part: &mut Part) {
     }
     if part.release.adopts() {
         part.set(&["storage", "data", "ephemeral"], json!(true), "the chart keeps no state of Control Center");
+        part.set(&["storage", "prometheus", "ephemeral"], json!(true), "a further disk, from version 8 on");
     }
 }

@@ -48,7 +48,7 @@ const DERIVED: &[Row] = &[
     row("log.dir", To::Code(log_dirs)),
     row("broker.id", To::Drop("it is the ordinal of the pod")),
     row("broker.id.generation.enable", To::Drop("the id is the ordinal of the pod")),
-    row("broker.rack", To::Drop("it is the zone of the node, from Kubernetes 1.35 on")),
+    row("broker.rack", To::Drop("it follows from kafka.rack.from")),
     row("confluent.metrics.reporter.bootstrap.servers", To::Drop("it is the platform's own Kafka")),
 ];
 
@@ -139,6 +139,7 @@ fn finish(part: &mut Part) {
     apart(part);
     if part.release.adopts() {
         topics(part);
+        part.fill_for(&["rack", "from"], "none", "no topic can be created while only some brokers have a rack");
         let why = "brokers of the chart answer no questions about their replicas";
         part.set(&["rollGate", "giveUpAfterSeconds"], 300, why);
         if part.release.options.upgrade_to.is_some() {
@@ -188,6 +189,6 @@ fn upgrade(part: &mut Part) {
         (7, minor) => format!("3.{minor}"),
         _ => return,
     };
-    let why = "what brokers speak until all of them are new; remove it then and roll once more";
+    let why = "what brokers speak until all of them are new; removing it is a point of no return";
     part.fill_for(&["config", "inter.broker.protocol.version"], protocol, why);
 }

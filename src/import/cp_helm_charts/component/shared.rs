@@ -77,7 +77,10 @@ fn tag(part: &mut Part, hit: &Hit) {
     let Some(text) = helm::text(&hit.tree) else { return part.wrong(hit, "a text") };
     let is_confluent = part.text("image").is_none_or(|image| image.contains("confluentinc/"));
     let fate = match (is_known(&text), is_confluent, &part.release.options.upgrade_to) {
-        (_, true, Some(version)) => Fate::Dropped(format!("it goes to {version}")),
+        (_, true, Some(version)) => match too_old(part, &text) {
+            Some(obstacle) => Fate::Open(format!("{obstacle}; only then go to {version}")),
+            None => Fate::Dropped(format!("it goes to {version}")),
+        },
         (true, true, _) => Fate::Mapped("platform.version".into()),
         (false, true, _) => {
             let why = "cpgen's scripts are written for 6.0 and later; upgrade the release first";
@@ -86,6 +89,20 @@ fn tag(part: &mut Part, hit: &Hit) {
         (_, false, _) => Fate::Mapped(part.path("image.tag")),
     };
     part.tell(hit, fate);
+}
+
+/// Returns why a component cannot be upgraded in place from the version in its tag.
+fn too_old(part: &Part, tag: &str) -> Option<&'static str> {
+    let (first, obstacle) = match part.chart.section {
+        // KIP-902.
+        "kafka" | "zookeeper" => {
+            ((5, 4), "Kafka below 2.4 cannot talk to a newer ZooKeeper: first upgrade the release to 6.1")
+        }
+        "ksql" => ((5, 5), "ksqlDB below 0.7 cannot be upgraded in place: first create its queries again on 6.1"),
+        _ => return None,
+    };
+    let runs = part.release.adopts() && part.release.has(part.chart.name);
+    (runs && ((1, 0)..first).contains(&minor(tag))).then_some(obstacle)
 }
 
 /// Converts the ServiceMonitor of forks, which is a custom resource.
@@ -169,6 +186,10 @@ pub fn notes(release: &Release, draft: &Draft, report: &mut Report) {
             "Confluent Platform {version} is rendered as the newer ones are, but below 7.9 nothing was proven on real \
              pods; `--upgrade-to 7.9.11` takes the last line with ZooKeeper"
         ));
+    }
+    if release.options.upgrade_to.is_some() && release.enterprise && release.has("cp-kafka") {
+        let why = "the brokers become cp-server, which needs a licence from Confluent; `platform.edition: community` takes cp-kafka";
+        report.notes.push(why.into());
     }
     if draft.get(&["name"]).and_then(serde_json::Value::as_str) != Some(release.name.as_str()) {
         report.notes.push("the platform is called `cp`: cpgen's own labels take up to 32 of a-z, 0-9 and -".into());

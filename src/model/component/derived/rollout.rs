@@ -71,7 +71,7 @@ pub fn refuse_claims(
     for (name, _) in disks.iter().filter(|(_, disk)| template == DEPLOYMENT && !disk.ephemeral) {
         let path = [section, &["storage", name]].concat();
         let sentence = "the old chart runs this as a Deployment, whose pods cannot have a PVC each";
-        let fix = "set `ephemeral: true`, or use `naming.style: cpgen`";
+        let fix = format!("set `{}.ephemeral: true`, or use `naming.style: cpgen`", path.join("."));
         context.error(findings, "no-claims", &path, sentence, fix);
     }
 }

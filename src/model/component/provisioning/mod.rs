@@ -11,6 +11,7 @@ mod job;
 mod kept;
 mod mirrors;
 mod offsets;
+mod old_brokers;
 mod quotas;
 mod schemas;
 mod servers;
@@ -149,6 +150,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         connectors::check(context, scope, findings);
     }
     users::check_open(context, findings);
+    old_brokers::check(context, findings);
     groups::check(context, findings);
     quotas::check(context, findings);
     check_record(context, findings);
