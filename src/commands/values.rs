@@ -11,7 +11,7 @@ use crate::cli::Input;
 use crate::model::defaults;
 use crate::passwords::without_secrets;
 use crate::render::Templates;
-use crate::values::Tree;
+use crate::values::{Node, Tree};
 
 /// True if most lines without indentation begin with a top-level key of cpgen's values, and the sections have keys of cpgen
 /// too: other programs also have a section `kafka`.
@@ -20,7 +20,19 @@ pub fn is_values(source: &Source) -> bool {
     let keys = keys.map(|line| line.split_once(':').map_or("", |(key, _)| key)).filter(|key| !key.starts_with("name"));
     let is_known = keys.map(|key| defaults().get(&[key]).is_some());
     let (known, unknown): (Vec<bool>, Vec<bool>) = is_known.partition(|known| *known);
-    known.len() > unknown.len() && has_own_key(source) && !is_of_other(source)
+    known.len() > unknown.len() && has_own_key(source) && !is_of_other(source) && !is_of_application(source)
+}
+
+/// True for the settings of Spring, Quarkus or Micronaut: by the name of the file, or by a `config` without any of Kafka's names.
+fn is_of_application(source: &Source) -> bool {
+    let file = Path::new(&source.name).file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
+    let is_named = ["application", "bootstrap"].contains(&file.split(['-', '.']).next().unwrap_or_default());
+    let has_foreign_config = || {
+        let tree = crate::values::parse(&Source::new("", source.text.as_str())).ok();
+        let config = tree.as_ref().and_then(|tree| tree.get(&["kafka", "config"])).map(|config| &config.node);
+        matches!(config, Some(Node::Map(map)) if !map.is_empty() && map.keys().all(|key| !key.contains('.') && key != "listeners"))
+    };
+    !source.text.lines().any(|line| line.starts_with("name:")) && (is_named || has_foreign_config())
 }
 
 /// True for Compose files without `services` and for values of charts: a section such as `kafka` has one of their keys, and

@@ -1,6 +1,6 @@
 use std::sync::Arc;
 
-use kube_verdict::source::{Finding, Findings, Place, Source, false_indentation};
+use kube_verdict::source::{Finding, Findings, Place, Source, false_indentation, is_hidden};
 use saphyr_parser::{Event, ScanError};
 
 use super::build::{Builder, Halt, too_deep};
@@ -89,7 +89,15 @@ fn only_map(document: Tree, findings: &mut Findings) -> Tree {
         return document;
     }
     let sentence = format!("a values file holds a map of settings, and this is {}", document.described());
-    let fix = "write `key: value` lines; `cpgen show values` prints every key";
+    let after_colon = match &document.node {
+        Node::Scalar { text, .. } => text.split_once(':').and_then(|(_, rest)| rest.chars().next()),
+        _ => None,
+    };
+    let fix = match after_colon.filter(|c| !c.is_ascii() && (c.is_whitespace() || is_hidden(*c))) {
+        Some('\u{a0}') => "replace the no-break space (U+00A0) after the colon by a blank".to_owned(),
+        Some(other) => format!("replace the character U+{:04X} after the colon by a blank", u32::from(other)),
+        None => "write `key: value` lines; `cpgen show values` prints every key".to_owned(),
+    };
     findings.push(Finding::error("not-a-map", "", sentence, fix).at(&document.place));
     Tree::empty_map(document.place)
 }

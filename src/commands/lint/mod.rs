@@ -3,7 +3,7 @@ mod sources;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use kafka_verdict::lint::examine;
+use kafka_verdict::lint::examine_projects;
 use kube_verdict::report::Options;
 use kube_verdict::source::{Findings, visible};
 use kube_verdict::verdict::{Examined, Outcome, Status, Verdict};
@@ -28,7 +28,7 @@ pub fn run(args: &Lint, output: &mut Output) -> Result<(), Failure> {
             verdict.add(strict(values::examine(&source, Path::new(&source.name), &args.input, &exceptions)));
         }
         skipped.iter().for_each(|_| verdict.add(Examined { skipped: 1, ..Examined::default() }));
-        for (source, examined) in sources.iter().zip(examine(&sources, &exceptions)) {
+        for (source, examined) in sources.iter().zip(examine_projects(&sources, sources::project_env, &exceptions)) {
             skipped.extend((examined.skipped > 0).then(|| source.name.clone()));
             verdict.add(examined);
         }

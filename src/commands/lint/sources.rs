@@ -54,6 +54,13 @@ pub fn read(args: &Lint, output: &mut Output) -> Result<(Vec<Arc<Source>>, Vec<S
     Ok((sources, left_out))
 }
 
+/// Returns the `.env` of a Compose project.
+pub fn project_env(path: &Path) -> Option<String> {
+    // A pipe might never end.
+    let bytes = path.is_file().then(|| files::bytes(path).ok())??;
+    Some(undecoded(path, &bytes).text.clone())
+}
+
 /// Returns a file as its program reads it.
 fn text(file: &File) -> io::Result<Arc<Source>> {
     let bytes = file.bytes()?;

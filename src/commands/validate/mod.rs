@@ -187,10 +187,16 @@ fn reader(file: &File, source: &Source, examined: &Examined) -> Option<Reader> {
     let has = |word| source.text.contains(word);
     let lacks_blank =
         |line: &str| line.strip_prefix("apiVersion:").is_some_and(|rest| rest.starts_with(char::is_alphabetic));
+    // The files of Grafana have `apiVersion: 1`.
+    let has_number = |line: &str| {
+        let value = line.trim_start().trim_start_matches('"').strip_prefix("apiVersion").unwrap_or_default();
+        value.trim_start_matches(['"', '\'', ':', ' ']).starts_with(|c: char| c.is_ascii_digit())
+    };
     let is_strange = |outcome: &Outcome| {
         let Outcome { api_version, kind, found, .. } = outcome;
         let is_unknown = found.iter().all(|found| UNKNOWN.contains(&found.finding.rule));
         match api_version.is_empty() && kind.is_empty() {
+            _ if kind.is_empty() && source.text.lines().any(has_number) => true,
             true if !is_unknown => !has("apiVersion"),
             // Without a blank behind the colon, the manifest is a single text.
             true => !source.text.lines().any(lacks_blank),

@@ -66,6 +66,9 @@ const OF_CLIENTS: [&str; 7] = [
     "auto.offset.reset",
 ];
 
+/// Parts of properties that only clients in Java have.
+const OF_JAVA: [&str; 6] = ["serializer", "jaas.", "truststore", ".class", "max.poll.records", "buffer.memory"];
+
 /// True for the usual names of properties files and `.env` files.
 pub fn has_plain_name(name: &str) -> bool {
     let file = Path::new(name).file_name().and_then(|file| file.to_str()).unwrap_or_default();
@@ -142,8 +145,14 @@ fn of_properties(file: &str, text: &str, path: &str) -> Option<Configuration> {
         return None;
     }
     let entries = properties::read(misread::without_mark(text).as_deref().unwrap_or(text));
-    let settings: Vec<Setting> = entries.into_iter().map(setting).collect();
-    Some(Configuration { server: server(file, &settings)?, version: None, is_of_image: false, settings })
+    let mut settings: Vec<Setting> = entries.into_iter().map(setting).collect();
+    let server = server(file, &settings)?;
+    // Clients in other languages have such files too, and read them as UTF-8.
+    let is_of_java = |one: &Setting| OF_JAVA.iter().any(|part| one.name.contains(part));
+    if matches!(server, Server::Consumer | Server::Producer) && !settings.iter().any(is_of_java) {
+        settings.iter_mut().for_each(|one| _ = one.mistake.take_if(|mistake| mistake.rule == misread::ENCODING));
+    }
+    Some(Configuration { server, version: None, is_of_image: false, settings })
 }
 
 /// Returns the server that reads a properties file. The content counts more than the name.

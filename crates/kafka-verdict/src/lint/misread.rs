@@ -5,7 +5,7 @@ use kube_verdict::source::excerpt;
 use crate::properties::Entry;
 use crate::property::Mistake;
 
-const ENCODING: &str = "file-encoding";
+pub const ENCODING: &str = "file-encoding";
 const BOM: char = '\u{feff}';
 
 /// Returns the ASCII in a text that is UTF-16, and was read as UTF-8. `None` for other texts.

@@ -111,7 +111,10 @@ fn is_harmless(setting: &Setting) -> bool {
     const JSON: &str = "org.apache.kafka.connect.json.JsonConverter";
     const SAME: [(&str, &str); 3] =
         [("rest.port", "8083"), ("internal.key.converter", JSON), ("internal.value.converter", JSON)];
-    SAME.iter().any(|(name, value)| setting.name == *name && setting.value.as_deref() == Some(value))
+    // An empty `KAFKA_PORT` replaces the variable that Kubernetes adds for a Service called `kafka`.
+    let is_unset =
+        setting.name == "port" && setting.path.ends_with("env") && setting.value.as_deref().is_none_or(str::is_empty);
+    is_unset || SAME.iter().any(|(name, value)| setting.name == *name && setting.value.as_deref() == Some(value))
 }
 
 /// A name that occurs again below with another value.

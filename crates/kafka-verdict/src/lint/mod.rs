@@ -5,8 +5,10 @@
 //!
 //! [`examine`] judges files. [`platform`] judges objects that a program has just made, and does not need their text.
 
+mod compose;
 mod dotenv;
 mod file;
+mod interpolation;
 mod misread;
 mod mistakes;
 mod objects;
@@ -17,6 +19,7 @@ mod untabled;
 mod variables;
 
 use std::collections::{HashMap, HashSet};
+use std::path::Path;
 use std::sync::Arc;
 
 use kube_verdict::diff::Id;
@@ -32,8 +35,11 @@ use crate::platform::Platform;
 pub use crate::platform::process::Program;
 use crate::property::{Mistake, Server, Version};
 pub use file::{has_only_settings, has_plain_name, is_plain};
+use interpolation::Project;
 use part::Part;
 pub use unread::has_settings;
+#[doc(hidden)]
+pub use variables::meant_property;
 
 /// A property in a file.
 #[derive(Clone)]
@@ -68,12 +74,57 @@ pub fn platform<'o>(objects: impl Iterator<Item = (&'o Id, &'o Value)> + Clone) 
 ///
 /// The text of a properties file should keep its byte order mark, and should not be decoded from UTF-16: Java does neither.
 pub fn examine(sources: &[Arc<Source>], exceptions: &Exceptions) -> Vec<Examined> {
-    let is_plain = |source: &Source| file::is_plain(&source.name, &source.text);
-    let streams: Vec<Stream> =
-        sources.iter().map(|source| if is_plain(source) { Stream::default() } else { read(source) }).collect();
+    let texts: HashMap<&Path, &str> = sources.iter().map(|one| (Path::new(&one.name), one.text.as_str())).collect();
+    examine_projects(sources, |path| texts.get(path).map(|text| (*text).to_owned()), exceptions)
+}
+
+/// Like [`examine`]. `read_env` returns the text of the `.env` beside a Compose file, which need not be among the sources.
+pub fn examine_projects(
+    sources: &[Arc<Source>],
+    read_env: impl Fn(&Path) -> Option<String>,
+    exceptions: &Exceptions,
+) -> Vec<Examined> {
+    let env_of = |source: &Source| Path::new(&source.name).with_file_name(".env");
+    // For each `.env` of a project, whether a service gets all its variables. Otherwise it configures no server.
+    let (mut is_passed, mut projects) = (HashMap::new(), HashMap::new());
+    let mut stream = |source| {
+        let (mut stream, is_compose) = read(source);
+        if is_compose {
+            let project = read_env(&env_of(source)).map(|text| Project::read(&text)).unwrap_or_default();
+            stream.documents.iter_mut().for_each(|document| project.fill(document));
+            *is_passed.entry(env_of(source)).or_insert(false) |= source.text.contains("env_file");
+            projects.insert(source.name.as_str(), project);
+        }
+        stream
+    };
+    let streams: Vec<Stream> = sources.iter().map(&mut stream).collect();
+    let mut outcomes = outcomes(sources, streams, |source| is_passed.get(Path::new(&source.name)) == Some(&false));
+    let mut finish = |source: &Arc<Source>| {
+        let mut own = outcomes.remove(source.name.as_str()).unwrap_or_default();
+        if let Some(project) = projects.get(source.name.as_str()) {
+            compose::explain(&mut own, (!project.is_empty()).then(|| blind(source, project)).as_deref());
+        }
+        examined(source, own, exceptions)
+    };
+    sources.iter().map(&mut finish).collect()
+}
+
+/// Returns what a Compose file shows without the values of its `.env`.
+fn blind(source: &Arc<Source>, project: &Project) -> Vec<Outcome> {
+    let ((mut stream, _), hidden) = (read(source), project.hidden());
+    stream.documents.iter_mut().for_each(|document| hidden.fill(document));
+    outcomes(std::slice::from_ref(source), vec![stream], |_| false).into_values().flatten().collect()
+}
+
+/// Returns the outcomes of each file by its name.
+fn outcomes<'s>(
+    sources: &'s [Arc<Source>],
+    streams: Vec<Stream>,
+    is_left_out: impl Fn(&Source) -> bool,
+) -> HashMap<&'s str, Vec<Outcome>> {
     let mut parts: Vec<Part> = Vec::new();
-    for (source, stream) in sources.iter().zip(&streams) {
-        if is_plain(source) {
+    for (source, stream) in sources.iter().zip(&streams).filter(|(source, _)| !is_left_out(source)) {
+        if file::is_plain(&source.name, &source.text) {
             parts.push(Part::file(source, file::configurations(&source.name, &source.text, "")))
         } else {
             parts.extend(stream.documents.iter().flat_map(objects::objects).map(|object| Part::object(source, object)))
@@ -83,6 +134,7 @@ pub fn examine(sources: &[Arc<Source>], exceptions: &Exceptions) -> Vec<Examined
     let mut outcomes: HashMap<&str, Vec<Outcome>> = HashMap::new();
     for ((at, part), linked) in parts.iter().enumerate().zip(found) {
         let own = part.configurations.iter().flat_map(|one| mistakes::found(part.source, one));
+        let linked: Vec<Found> = linked.into_iter().filter(|one| part.is_object || !compose::is_guess(one)).collect();
         // An error says more about a property than a warning.
         let errors: Vec<&Found> =
             linked.iter().filter(|one| one.finding.severity == Severity::Error).take(100).collect();
@@ -94,7 +146,7 @@ pub fn examine(sources: &[Arc<Source>], exceptions: &Exceptions) -> Vec<Examined
         }
     }
     // Broken YAML is an error here too if it may have some configuration, which then cannot be judged.
-    for (source, stream) in sources.iter().zip(streams) {
+    for (source, stream) in sources.iter().zip(streams).filter(|(source, _)| !is_left_out(source)) {
         let own = outcomes.entry(&source.name).or_default();
         let skipped = || Outcome { status: Status::Skipped, ..part::outcome(source, None, Vec::new()) };
         if stream.broken.is_empty() || !unread::has_server(&source.text) {
@@ -106,17 +158,18 @@ pub fn examine(sources: &[Arc<Source>], exceptions: &Exceptions) -> Vec<Examined
             own.extend(stream.broken.into_iter().map(|one| Outcome { status: Status::Error, ..broken(one) }));
         }
     }
-    sources
-        .iter()
-        .map(|source| examined(source, outcomes.remove(source.name.as_str()).unwrap_or_default(), exceptions))
-        .collect()
+    outcomes
 }
 
-/// Reads a YAML file as the program does that it is for.
-fn read(source: &Arc<Source>) -> Stream<'_> {
+/// Reads a YAML file as the program does that it is for, and says if that is Compose.
+fn read(source: &Arc<Source>) -> (Stream<'_>, bool) {
+    if file::is_plain(&source.name, &source.text) {
+        return (Stream::default(), false);
+    }
     let is_compose = |document: &Node| document.get("kind").is_none() && part::has_services(document);
     let stream = parse_written(source, Reader::Kubectl);
-    if stream.documents.iter().any(is_compose) { parse_written(source, Reader::Compose) } else { stream }
+    let is_compose = stream.documents.iter().any(is_compose);
+    (if is_compose { parse_written(source, Reader::Compose) } else { stream }, is_compose)
 }
 
 fn examined(source: &Arc<Source>, mut outcomes: Vec<Outcome>, exceptions: &Exceptions) -> Examined {
@@ -137,7 +190,7 @@ fn together(parts: &[Part]) -> (Vec<Vec<Found>>, HashSet<usize>) {
     let mut judge = |platform: &Platform, owners: &HashMap<*const Id, usize>| {
         let judged = platform.processes.iter().chain(platform.connectors.iter().map(|one| &one.process));
         with_process.extend(judged.filter_map(|one| owners.get(&std::ptr::from_ref(one.id))));
-        for fault in faults(platform) {
+        for fault in compose::without_guesses(platform, faults(platform)) {
             let Some(owner) = owners.get(&std::ptr::from_ref(fault.id)) else { continue };
             let (at, one) = place::found(parts, *owner, fault);
             found[at].push(one);

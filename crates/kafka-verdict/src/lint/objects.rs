@@ -6,9 +6,9 @@ use kube_verdict::Source;
 use kube_verdict::yaml::{Content, Node, Span};
 
 use super::variables::{self, Image};
-use super::{Configuration, Setting, file};
+use super::{Configuration, Project, Setting, file};
+use crate::platform::image;
 use crate::platform::start::is_client;
-use crate::platform::{image, with_defaults};
 use crate::property::{Server, Version};
 
 /// Returns the objects of a document: the items of a list, or else the document itself.
@@ -146,6 +146,8 @@ fn version(image: &str) -> Option<Version> {
 /// Returns the configuration of a map with the variables of Kubernetes or Compose. The error is for a server whose settings are
 /// unknown.
 fn container(node: &Node, path: &str) -> Result<Option<Configuration>, ()> {
+    // For Compose files without `services`.
+    let with_defaults = |text: &str| Project::default().resolved(text);
     let name = with_defaults(node.get("image").and_then(Node::text).unwrap_or_default());
     let words = ["entrypoint", "command", "args"].iter().filter_map(|key| node.get(key));
     let words =

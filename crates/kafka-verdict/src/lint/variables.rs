@@ -4,7 +4,7 @@ use super::{Configuration, Setting};
 use crate::dialect::bitnami;
 use crate::platform::image::names;
 use crate::properties::{as_written, of_variable, prefix};
-use crate::property::{Server, Version};
+use crate::property::{Server, Version, find};
 
 /// How an image configures its server.
 #[derive(Clone, Copy)]
@@ -174,4 +174,22 @@ pub fn configuration(image: &Image, version: Option<Version>, variables: &[Setti
     };
     let settings = variables.iter().filter_map(decoded).collect();
     Configuration { server: image.server, version, is_of_image: true, settings }
+}
+
+/// Returns the property of a server that somebody means with a variable: as its image reads it, with the prefix of another
+/// image, or without one.
+pub fn meant_property(server: Server, version: Version, variable: &str) -> Option<String> {
+    // Kafka's scripts write their logs there.
+    if variable.ends_with("LOG_DIR") {
+        return None;
+    }
+    let server = if server == Server::ZookeeperBroker { Server::Broker } else { server };
+    let is_known = |name: &str| find(server, version, name).is_some();
+    // Converters and providers have settings below their own property.
+    let is_below_known = |name: &String| name.match_indices('.').skip(1).take(3).any(|(end, _)| is_known(&name[..end]));
+    let (own, others): (Vec<&Image>, Vec<&Image>) = IMAGES.iter().partition(|image| image.server == server);
+    let mut own = own.iter().filter_map(|image| image.property(variable));
+    let mut others = others.iter().filter_map(|image| image.property(variable)).chain([of_variable(variable)]);
+    own.find(|name| is_known(name) || server == Server::Connect && is_below_known(name))
+        .or_else(|| others.find(|name| name.contains('.') && is_known(name)))
 }

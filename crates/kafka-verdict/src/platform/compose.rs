@@ -22,28 +22,6 @@ pub fn workloads(document: &Value) -> Vec<(Id, Value)> {
         .collect()
 }
 
-/// Replaces `${NAME:-DEFAULT}` by what Compose takes if the variable is not set.
-pub fn with_defaults(text: &str) -> String {
-    // A default can be another variable: `${A:-${B:-1}}`.
-    let inner = with_innermost_defaults(text);
-    if inner.contains("${") { with_innermost_defaults(&with_innermost_defaults(&inner)) } else { inner }
-}
-
-fn with_innermost_defaults(text: &str) -> String {
-    let mut parts = text.split("${");
-    let mut result = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let default = part.split_once('}').and_then(|(inside, after)| Some((inside.split_once('-')?, after)));
-        let is_name = |name: &str| name.trim_end_matches(':').chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-        // Two dollar signs are one, and an empty default stands for a value that must be given.
-        match default.filter(|((name, value), _)| is_name(name) && !value.is_empty() && !result.ends_with('$')) {
-            Some(((_, value), after)) => result.extend([value, after]),
-            None => result.extend(["${", part]),
-        }
-    }
-    result
-}
-
 fn id(name: &str) -> Id {
     // A Compose file has no kinds and no namespaces.
     Id { group: String::new(), kind: "Deployment".to_owned(), namespace: String::new(), name: name.to_owned() }
@@ -61,7 +39,7 @@ fn workload(name: &str, service: &Value, is_awaited: bool) -> Value {
     let limits = memory.map_or(json!({}), |memory| json!({ "memory": memory }));
     let mut container = json!({
         "name": name,
-        "image": service.get("image").and_then(Value::as_str).map(with_defaults),
+        "image": service.get("image").and_then(Value::as_str),
         "ports": ports(service),
         "env": variables(service),
         "volumeMounts": mounts,
@@ -124,7 +102,7 @@ fn names(service: &Value) -> Vec<String> {
 fn variables(service: &Value) -> Vec<Value> {
     let variable = |name: &str, value: Option<String>| {
         // Without a value, it has that of the shell.
-        json!({ "name": name.trim(), "value": value.unwrap_or_else(|| format!("${{{name}}}")) })
+        json!({ "name": name.trim(), "value": value.unwrap_or_else(|| format!("${{{name}?}}")) })
     };
     match service.get("environment") {
         Some(Value::Object(map)) => map.iter().map(|(name, value)| variable(name, text(value))).collect(),

@@ -22,7 +22,7 @@ use kube_verdict::diff::Id;
 use kube_verdict::pod::{items, pod_template};
 use serde_json::Value;
 
-pub use compose::{AWAITED, SERVICE, with_defaults, workloads};
+pub use compose::{AWAITED, SERVICE, workloads};
 use connector::Connector;
 pub use declared::Declared;
 pub use maps::ConfigMaps;
