@@ -5,7 +5,7 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 
 use crate::platform::environment::secret_value;
-use crate::platform::process::Process;
+use crate::platform::process::{Process, Program};
 
 /// The variable with the id of the first node of a StatefulSet.
 pub const FIRST_ID: &str = "CPGEN_FIRST_ID";
@@ -73,13 +73,29 @@ pub fn of_entry(text: &str) -> Option<[&str; 3]> {
     Some([parts.next().filter(|section| [TOPICS, CONNECTORS, USERS].contains(section))?, parts.next()?, parts.next()?])
 }
 
-/// Returns the section of the values that describes a Kafka node.
-pub(crate) fn section(node: &Process) -> String {
-    match node.labels().find(|(name, _)| *name == POOL_LABEL) {
-        Some((_, pool)) => format!("kafka.pools.{pool}"),
-        None if node.is_broker() => "kafka".to_owned(),
-        None => "kraft".to_owned(),
+/// Returns the section of the values that describes a process.
+pub(crate) fn section(process: &Process) -> String {
+    let key = match process.program {
+        Program::Kafka if process.is_broker() || process.label(POOL_LABEL).is_some() => "kafka",
+        Program::Kafka => "kraft",
+        Program::ZooKeeper => "zookeeper",
+        Program::Connect => "connect",
+        Program::Ksql => "ksql",
+        Program::RestProxy => "restProxy",
+        Program::SchemaRegistry => "schemaRegistry",
+        Program::ControlCenter => "controlCenter",
+        Program::Client => "provisioning",
+    };
+    match (process.label(POOL_LABEL), process.label(CLUSTER_LABEL).filter(|name| *name != "main")) {
+        (Some(pool), _) => format!("{key}.pools.{pool}"),
+        (None, Some(cluster)) => format!("{key}.clusters.{cluster}"),
+        (None, None) => key.to_owned(),
     }
+}
+
+/// Returns the fix in the values if cpgen has rendered the process, and otherwise the `usual` one. `own` gets the section.
+pub(crate) fn fix(process: &Process, usual: &str, own: impl FnOnce(&str) -> String) -> String {
+    if is_rendered(process) { own(&section(process)) } else { usual.to_owned() }
 }
 
 /// Returns the ConfigMaps that the Job of a `stage` may have. It is named after separate controllers, also if there are none.

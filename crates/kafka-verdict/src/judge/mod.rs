@@ -116,6 +116,7 @@ const CHECKS: &[Check] = &[
     replication::brokers::faults,
     replication::copies::faults,
     replication::racks::faults,
+    servers::grammar::faults,
     servers::ksql::faults,
     servers::registry::faults,
     storage::files::faults,

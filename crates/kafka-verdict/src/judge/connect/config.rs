@@ -96,3 +96,15 @@ pub fn renamed<'o>(connector: &Connector<'o>) -> Option<Fault<'o>> {
     let sentence = format!("Connect refuses another `name` than {}", quoted(name));
     Some(connector.process.harms(CONFIG, "name", sentence, "remove it"))
 }
+
+/// PostgreSQL has one form for the names of replication slots.
+pub fn slot<'o>(connector: &Connector<'o>) -> Option<Fault<'o>> {
+    const SLOT: &str = "slot.name";
+    let is_right = |name: &str| {
+        name.len() <= 63 && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_')
+    };
+    let is_of_postgres = connector.class().contains("PostgresConnector");
+    connector.process.get(SLOT).filter(|name| is_of_postgres && !is_unknown(name) && !is_right(name))?;
+    let fix = "use at most 63 small letters, digits and underscores";
+    Some(connector.process.harms(crate::judge::combinations::HARM, SLOT, "PostgreSQL refuses this `slot.name`", fix))
+}

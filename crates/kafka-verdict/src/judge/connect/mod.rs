@@ -67,6 +67,7 @@ fn alone<'o>(connector: &Connector<'o>, platform: &Platform<'o>) -> Vec<Fault<'o
         order::client(process, &["producer.override.", "consumer.override."]),
         ignored::misspelled(connector),
         config::renamed(connector),
+        config::slot(connector),
         topics::names(process),
         flows::keyless(connector, platform),
     ]);
@@ -79,7 +80,7 @@ fn with_worker<'o>(connector: &Connector<'o>, worker: &Process<'o>, platform: &P
     let mut faults = found([
         workers::policy(process, worker).or_else(|| workers::switches(connector, worker)),
         workers::sink_group(connector, worker),
-        providers::of_connector(process, worker),
+        providers::of_connector(process, worker).or_else(|| providers::form(process, worker)),
         providers::variable(process, worker),
         files::of_connector(process, worker),
         bootstrap::own_client(process, worker, platform),

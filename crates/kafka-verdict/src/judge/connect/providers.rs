@@ -1,15 +1,50 @@
 //! References such as `${file:PATH:KEY}`, and the config providers that replace them.
 
+use std::path::Path;
+
 use kube_verdict::pod::items;
 
 use crate::change::words::quoted;
 use crate::judge::images::is_original;
-use crate::judge::{Fault, found, when};
+use crate::judge::{Fault, found, is_unknown, when};
 use crate::platform::process::{Origin, Process, Program};
 use crate::platform::{Platform, STRIMZI};
 
 pub fn faults<'o>(process: &Process<'o>, _: &Platform<'o>) -> Vec<Fault<'o>> {
-    found([when(matches!(process.program, Program::Kafka | Program::Connect), || of_server(process))])
+    let is_server = !matches!(process.program, Program::ZooKeeper | Program::Client);
+    found([when(is_server, || of_server(process)).or_else(|| form(process, process))])
+}
+
+/// Finds a reference that one of Kafka's own providers cannot resolve. `owner` has the providers.
+pub fn form<'o>(process: &Process<'o>, owner: &Process) -> Option<Fault<'o>> {
+    let judge = |reference: &str| {
+        // `ConfigTransformer` reads `PROVIDER:[PATH:]KEY`.
+        let (name, rest) = reference.split_once('}')?.0.split_once(':').filter(|(_, rest)| !rest.contains('$'))?;
+        let (path, key) = rest.split_once(':').unwrap_or(("", rest));
+        let class = owner.get(&format!("config.providers.{name}.class"))?;
+        let allowed = format!("config.providers.{name}.param.allowed.paths");
+        let is_allowed = |folder: &str| is_unknown(folder) || Path::new(path).starts_with(folder);
+        let needs = |form: &str| {
+            Some((format!("the provider {} needs another form", quoted(name)), format!("write `${{{name}:{form}}}`")))
+        };
+        match class.strip_prefix("org.apache.kafka.common.config.provider.")? {
+            "EnvVarConfigProvider" if !path.is_empty() || key.is_empty() || key.trim() != key => needs("VARIABLE"),
+            "EnvVarConfigProvider" => None,
+            "DirectoryConfigProvider" if path.is_empty() || key.is_empty() || key.contains(['/', ':', ' ']) => {
+                needs("FOLDER:FILE")
+            }
+            "FileConfigProvider" if path.is_empty() || path.ends_with('/') || key.is_empty() => needs("FILE:PROPERTY"),
+            _ if owner.get(&allowed).is_some() && !owner.list(&allowed).take(100).any(is_allowed) => {
+                Some((format!("the provider may not read {}", quoted(path)), format!("add its folder to `{allowed}`")))
+            }
+            _ => None,
+        }
+    };
+    owner.get("config.providers")?;
+    // In the variables of a container, references have lost their dollar sign.
+    let (property, (why, fix)) =
+        process.properties.iter().find_map(|(name, value)| Some((name, value.split('{').skip(1).find_map(judge)?)))?;
+    Some(process.harms("config-provider", property, format!("{} gets no value: {why}", quoted(property)), fix))
 }
 
 /// Kafka replaces `${file:PATH:KEY}` only if a provider has this name and a class.

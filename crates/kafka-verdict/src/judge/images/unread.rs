@@ -4,7 +4,7 @@ use kube_verdict::pod::items;
 
 use super::is_bitnami;
 use crate::change::words::quoted;
-use crate::dialect::bitnami;
+use crate::dialect::{bitnami, cpgen};
 use crate::judge::{At, Fault, found, when};
 use crate::platform::Platform;
 use crate::platform::java::variable;
@@ -36,7 +36,8 @@ const FOREIGN: [(&str, &str); 17] = [
 ];
 
 pub fn faults<'o>(process: &Process<'o>, _: &Platform<'o>) -> Vec<Fault<'o>> {
-    let mut faults = found([when(process.is_container(), || other_prefix(process))]);
+    // In values, `image-settings` names the variables that stand for properties.
+    let mut faults = found([when(process.is_container() && !cpgen::is_rendered(process), || other_prefix(process))]);
     if process.has_known_image() {
         let misnamed =
             if process.program == Program::ZooKeeper { of_zookeeper(process) } else { short_prefix(process) };
@@ -52,7 +53,7 @@ fn ignored<'o>(process: &Process<'o>, name: &str, fix: String) -> Fault<'o> {
 /// Finds options of Java in a variable that the start script does not pass on.
 fn options<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     const OTHERS: [&str; 8] = ["JAVA", "JVM", "KAFKA", "KAFKA_JVM", "KAFKA_JAVA", "CONNECT", "KAFKA_REST", "ZOOKEEPER"];
-    let is_known = process.runs_image() || crate::dialect::cpgen::is_rendered(process);
+    let is_known = process.runs_image() || cpgen::is_rendered(process);
     let is_option = |value: &str| value.contains("-X") || value.contains("-javaagent:");
     let set = process
         .variables
@@ -63,8 +64,11 @@ fn options<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         let end = ends.into_iter().find(|end| OTHERS.iter().any(|start| *name == format!("{start}_{end}")))?;
         let right = variable(process.program, if value.contains("-Xmx") { "HEAP_OPTS" } else { end });
         let is_used = process.variables.values().any(|other| other != value && other.contains(value.as_str()));
+        let own_key = |section: &str| {
+            format!("set `{section}.{}` in its place", if value.contains("-Xmx") { "heap" } else { "jvmOptions" })
+        };
         (*name != variable(process.program, end) && !is_used)
-            .then(|| ignored(process, name, format!("call it `{right}`")))
+            .then(|| ignored(process, name, cpgen::fix(process, &format!("call it `{right}`"), own_key)))
     })
 }
 
@@ -168,8 +172,9 @@ fn heap<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
 fn foreign<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     let is_set = |name: &str| process.variables.get(name).is_some_and(|value| !value.is_empty());
     let is_replaced = |fix: &str| fix.strip_prefix("set `").and_then(|rest| rest.strip_suffix('`')).is_some_and(is_set);
-    let is_usual = process.knows_variables || crate::dialect::cpgen::is_rendered(process);
+    let is_usual = process.knows_variables || cpgen::is_rendered(process);
     let (name, fix) = FOREIGN.into_iter().find(|(name, fix)| is_usual && is_set(name) && !is_replaced(fix))?;
     let sentence = format!("`{name}` has no effect: it belongs to the image of another maker");
+    let fix = cpgen::fix(process, fix, |section| format!("remove it: `cpgen explain {section}` lists the settings"));
     Some(process.warns("ignored-variable", At::Variable(name.to_owned()), sentence, fix))
 }

@@ -1,6 +1,7 @@
 //! The sessions of brokers and clients, compared with what their coordinators grant.
 
 use crate::change::words::{duration, quoted};
+use crate::dialect::cpgen;
 use crate::judge::{Fault, found, when};
 use crate::platform::Platform;
 use crate::platform::process::{Process, Program};
@@ -14,7 +15,10 @@ pub fn faults<'o>(process: &Process<'o>, platform: &Platform<'o>) -> Vec<Fault<'
         when(process.is_broker(), of_broker),
     ]);
     if let Some(broker) = platform.broker_of(process) {
-        faults.extend(found([of_client(process, broker), members(process, broker)]));
+        faults.extend(found([
+            of_client(process, broker).or_else(|| of_server(process, broker)),
+            members(process, broker),
+        ]));
     }
     faults
 }
@@ -102,11 +106,41 @@ pub fn of_client<'o>(process: &Process<'o>, broker: &Process) -> Option<Fault<'o
     })
 }
 
-/// Finds more workers than a group may have.
+/// Finds a server whose own group has a default session that the brokers do not grant.
+fn of_server<'o>(process: &Process<'o>, broker: &Process) -> Option<Fault<'o>> {
+    let (name, usual) = match process.program {
+        Program::Connect => ("session.timeout.ms", 10_000),
+        Program::SchemaRegistry => ("kafkagroup.session.timeout.ms", 10_000),
+        Program::ControlCenter => ("confluent.controlcenter.streams.consumer.session.timeout.ms", 60_000),
+        _ => return None,
+    };
+    let is_unset = process.get(name).is_none() && (process.knows_defaults() || cpgen::is_rendered(process));
+    let outside = |limit: &'static str, is_refused: fn(&i64, &i64) -> bool| {
+        Some((limit, broker.number(limit).filter(|allowed| is_unset && is_refused(&usual, allowed))?))
+    };
+    let (limit, allowed) = outside("group.min.session.timeout.ms", i64::lt)
+        .or_else(|| outside("group.max.session.timeout.ms", i64::gt))?;
+    let sentence = format!(
+        "{} cannot join a group: `{name}` is {usual} by default, and `{limit}` of the brokers is {allowed}",
+        process.title()
+    );
+    let usual = format!("set `{name}` to {allowed}, or change `{limit}`");
+    let fix = cpgen::fix(process, &usual, |section| format!("set `{name}: {allowed}` in `{section}.config`"));
+    Some(process.harms(RULE, name, sentence, fix))
+}
+
+/// Finds more servers than a group may have.
 fn members<'o>(process: &Process<'o>, broker: &Process) -> Option<Fault<'o>> {
-    let most = broker
-        .number("group.max.size")
-        .filter(|most| process.program == Program::Connect && *most < process.replicas)?;
-    let sentence = format!("{} workers form a group, and `group.max.size` of the brokers is {most}", process.replicas);
-    Some(process.harms("session-limit", "group.id", sentence, "raise it"))
+    let members = match process.program {
+        Program::Connect | Program::SchemaRegistry => process.replicas,
+        // Each thread of a query is a consumer.
+        Program::Ksql => {
+            process.replicas.saturating_mul(process.number("ksql.streams.num.stream.threads").unwrap_or(4))
+        }
+        _ => return None,
+    };
+    let most = broker.number("group.max.size").filter(|most| *most < members)?;
+    let sentence =
+        format!("a group of {} has {members} members, and `group.max.size` of the brokers is {most}", process.title());
+    Some(process.harms(RULE, "group.id", sentence, format!("raise it to {members}")))
 }

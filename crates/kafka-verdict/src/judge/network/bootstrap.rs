@@ -7,6 +7,7 @@ use super::advertised::sent_to_localhost;
 use super::reach;
 use super::reach::{closed, lost};
 use crate::change::words::quoted;
+use crate::dialect::cpgen;
 use crate::judge::auth::clients;
 use crate::judge::operators::warns;
 use crate::judge::{At, Fault, found, is_unknown};
@@ -149,19 +150,29 @@ fn of_connectors<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
             return Some(format!("with {}", quoted(protocol)));
         }
         // The credentials themselves may come from each connector.
-        let needs_mechanism = process.get("sasl.mechanism").is_some_and(|mechanism| mechanism != "GSSAPI");
-        (needs_mechanism && get("sasl.mechanism").is_none()).then(|| "without its `sasl.mechanism`".to_owned())
+        let needed = ["sasl.mechanism", "sasl.client.callback.handler.class", "sasl.login.callback.handler.class"];
+        let is_same = get(needed[0]).is_none_or(|mechanism| process.get(needed[0]) == Some(mechanism));
+        let is_lacking = |name: &&str| process.get(name).is_some_and(|value| value != "GSSAPI") && get(name).is_none();
+        needed.into_iter().find(is_lacking).filter(|_| is_same).map(|name| format!("without its `{name}`"))
     };
     let (which, how) = match ["producer", "consumer"].map(shortfall) {
-        _ if process.program != Program::Connect || !process.is_complete => return None,
+        // With any image, the workers of cpgen read only its file.
+        _ if process.program != Program::Connect || !process.is_complete && !cpgen::is_rendered(process) => {
+            return None;
+        }
         [Some(how), Some(_)] => ("connectors", how),
         // A Compose file is often made for one connector.
         [Some(how), None] if process.is_in_cluster() => ("source connectors", how),
         [None, Some(how)] if process.is_in_cluster() => ("sink connectors", how),
-        _ => return None,
+        _ => ("admin clients", shortfall("admin").filter(|_| cpgen::is_rendered(process))?),
     };
     let sentence = format!("the worker connects with {own}, and its {which} {how}");
-    let fix = "repeat the settings for TLS and SASL with `producer.` and with `consumer.` before their names";
+    let usual = "repeat the settings for TLS and SASL with `producer.`, `consumer.` and `admin.` before their names";
+    let fix = cpgen::fix(process, usual, |_| {
+        "move the settings to `external.kafka.tls` and `external.kafka.authentication`, which producers, consumers and admin \
+         clients get too"
+            .to_owned()
+    });
     Some(process.harms("connector-login", PROTOCOL, sentence, fix))
 }
 

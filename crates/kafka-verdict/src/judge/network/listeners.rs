@@ -199,7 +199,9 @@ fn bind<'o>(process: &Process<'o>, platform: &Platform<'o>, bound: &[Endpoint]) 
     }
     let told: Vec<Endpoint> = process.list(ADVERTISED).filter_map(endpoint).collect();
     let is_told = |one: &&Endpoint| told.iter().any(|other| other.name == one.name && !is_local(other.host));
-    let one = bound.iter().find(|one| is_local(one.host) && is_told(one))?;
+    // cpgen binds loopback for `cpgen forward`.
+    let is_forwarded = crate::dialect::cpgen::is_rendered(process);
+    let one = bound.iter().find(|one| is_local(one.host) && is_told(one) && !is_forwarded)?;
     let sentence =
         format!("nobody else can connect to listener {}, because it listens on {}", quoted(&one.name), one.host);
     Some(process.harms(RULE, LISTENERS, sentence, format!("write `{}://:{}`", one.name, one.port)))

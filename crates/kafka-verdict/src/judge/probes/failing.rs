@@ -3,7 +3,7 @@
 use kube_verdict::pod::items;
 use serde_json::Value;
 
-use super::{PROBES, TOOLS, command, port};
+use super::{PROBES, TOOLS, command, port, without_login};
 use crate::change::words::quoted;
 use crate::judge::{At, Fault, is_unknown};
 use crate::platform::image::names;
@@ -58,7 +58,7 @@ fn address(process: &Process, probe: &str) -> Option<Wrong> {
     let is_refused =
         way == "httpGet" && process.own_ports().contains(&number) && (wants_certificate || is_basic && !has_login);
     is_refused
-        .then(|| ("the server wants credentials, and the probe has none".to_owned(), "use `tcpSocket`".to_owned()))
+        .then(|| ("the server wants credentials, and the probe has none".to_owned(), without_login(process, probe)))
 }
 
 /// Nothing splits the words of a command, and only a shell knows pipes.

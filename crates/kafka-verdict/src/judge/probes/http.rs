@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{PROBES, command, port, shown};
+use super::{PROBES, command, port, shown, without_login};
 use crate::judge::{At, Fault, found};
 use crate::platform::Platform;
 use crate::platform::process::{Process, Program, Vendor};
@@ -66,7 +66,7 @@ fn login<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     };
     let probe = PROBES.into_iter().find(is_refused)?;
     let sentence = format!("`{probe}` has no credentials, which the server wants for each request, and always fails");
-    Some(process.warns("probe-login", At::Container(probe), sentence, "use `tcpSocket` with the same port"))
+    Some(process.warns("probe-login", At::Container(probe), sentence, without_login(process, probe)))
 }
 
 /// Finds paths that a server of this version does not have.

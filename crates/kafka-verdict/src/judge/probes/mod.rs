@@ -42,3 +42,14 @@ pub fn command(process: &Process, probe: &str) -> Option<String> {
 pub fn shown(process: &Process, field: &str) -> String {
     quoted(if field.ends_with("Probe") && !process.is_in_cluster() { "healthcheck" } else { field })
 }
+
+/// Returns the fix for a probe that lacks the login of its server.
+fn without_login(process: &Process, probe: &str) -> String {
+    crate::dialect::cpgen::fix(process, "use `tcpSocket` with the same port", |section| {
+        let probe = probe.trim_end_matches("Probe");
+        format!(
+            "set `{section}.authentication: {{ secret: NAME }}` in place of the login in `config`; with a login of your own, \
+             set `{section}.probes.{probe}.handler: {{ tcpSocket: {{ port: rest }} }}`"
+        )
+    })
+}

@@ -2,6 +2,7 @@
 
 use kube_verdict::pod::items;
 
+use super::refused::refusal;
 use crate::change::words::quoted;
 use crate::dialect::cpgen;
 use crate::judge::connect::workers::stranger;
@@ -11,6 +12,8 @@ use crate::judge::{At, Fault};
 use crate::platform::process::{Process, Program};
 use crate::platform::{Platform, texts};
 use crate::sql::{split, tokens};
+
+const FORMATS: [&str; 3] = ["VALUE_FORMAT", "KEY_FORMAT", "FORMAT"];
 
 pub fn faults<'o>(process: &Process<'o>, platform: &Platform<'o>) -> Vec<Fault<'o>> {
     of_statements(process, platform).into_iter().chain(shared_service(process, platform)).collect()
@@ -36,8 +39,10 @@ fn of_statements<'o>(process: &Process<'o>, platform: &Platform<'o>) -> Vec<Faul
     let all: Vec<Vec<String>> =
         statements(process, platform).iter().take(500).map(|statement| tokens(statement)).collect();
     let wrong = all.iter().enumerate().find_map(|(at, words)| {
-        words.get(1).filter(|_| words[0] == "CREATE" && !words.iter().take(4).any(|word| word == "CONNECTOR"))?;
-        registry(words, process)
+        let is_known = |first: &str| first == "CREATE" || first == "INSERT";
+        words.get(1).filter(|_| is_known(&words[0]) && !words.iter().take(4).any(|word| word == "CONNECTOR"))?;
+        refused(words, &all[..at])
+            .or_else(|| registry(words, process))
             .or_else(|| replicas(words, process, platform))
             .or_else(|| key(words))
             .or_else(|| sources(words, &all[..at], &all[at..], process, platform))
@@ -76,9 +81,18 @@ fn option<'w>(words: &'w [String], name: &str) -> Option<&'w str> {
     Some(found[3].trim_matches('\'')).filter(|value| !value.contains('$'))
 }
 
+fn refused(words: &[String], before: &[Vec<String>]) -> Option<(String, String)> {
+    let kind = |name: &str| Some(before.iter().rev().filter_map(|one| subject(one)).find(|(_, own)| *own == name)?.0);
+    let filled = || words.get(2).filter(|_| words[0] == "INSERT").and_then(|name| kind(name));
+    let formats = FORMATS.into_iter().filter_map(|name| option(words, name));
+    let (what, fix) = refusal(words, subject(words).map(|(kind, _)| kind).or_else(filled), kind, formats)?;
+    let name = subject(words).map(|(_, name)| format!(", as in {}", quoted(name))).unwrap_or_default();
+    Some((format!("ksqlDB refuses {what}{name}"), fix.to_owned()))
+}
+
 fn registry(words: &[String], process: &Process) -> Option<(String, String)> {
     const URL: &str = "ksql.schema.registry.url";
-    let mut formats = ["VALUE_FORMAT", "KEY_FORMAT", "FORMAT"].into_iter().filter_map(|name| option(words, name));
+    let mut formats = FORMATS.into_iter().filter_map(|name| option(words, name));
     let format = formats.find(|one| ["AVRO", "PROTOBUF", "JSON_SR"].contains(&one.to_uppercase().as_str()))?;
     (process.is_complete && process.get(URL).is_none()).then(|| {
         let sentence = format!("a statement uses {format}, and ksqlDB has no Schema Registry");
