@@ -98,3 +98,10 @@ fn the_report_has_three_formats() {
     );
     assert!(markdown.stderr.contains("a\\|b"), "{}", markdown.stderr);
 }
+
+#[test]
+fn a_chart_that_is_turned_off_asks_for_nothing() {
+    let folder = Folder::with(&[("old.yaml", "cp-ksql-server: { enabled: false, imageTag: 5.5.0 }")]);
+    let run = folder.run(&["import", "cp-helm-charts", "old.yaml", "--release", "rel", "--strict"]);
+    assert!(run.code == 0 && run.stderr.contains("the chart is turned off"), "{}", run.stderr);
+}

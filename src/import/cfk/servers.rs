@@ -102,10 +102,10 @@ pub fn protect(c: &mut Conversion, tls: Option<&Hit>, logins: &[Hit]) -> bool {
         for hit in logins {
             c.open(
                 hit,
-                "cpgen has no key for authentication here, so Control Center is disabled: set one in its `config`",
+                "Control Center is disabled, because it would lack this: set `controlCenter.authentication`, and enable it",
             );
         }
-        tls.iter().for_each(|hit| c.open(hit, "cpgen has no key for TLS here; set it in `config`, or at an Ingress"));
+        tls.iter().for_each(|hit| c.open(hit, "set `controlCenter.tls`, with a certificate for the new host names"));
         return tls.is_none() && logins.is_empty();
     }
     let prefix = format!("{}-{}", c.name, names::label(&c.section().join("-"), 60));
@@ -114,8 +114,12 @@ pub fn protect(c: &mut Conversion, tls: Option<&Hit>, logins: &[Hit]) -> bool {
             listeners::without_client_certificate(c, hit);
         }
         let secret = format!("{prefix}-tls");
-        c.set(&["tls"], json!({ "secret": secret, "password": { "secret": secret, "key": "password" } }), hit.origin());
-        c.open(hit, format!("create the Secret `{secret}` with key stores for the new host names"));
+        // PEM: REST Proxy would pass the password of a key store on to its clients for Kafka.
+        c.set(&["tls"], json!({ "secret": secret }), hit.origin());
+        c.open(
+            hit,
+            format!("create the Secret `{secret}` with a certificate for the new host names, as `cpgen secrets` does"),
+        );
     }
     for hit in logins {
         c.set(&["authentication", "secret"], format!("{prefix}-users"), hit.origin());

@@ -201,8 +201,14 @@ fn convert_chart(
         let fate = Fate::Default("it sets nothing".into());
         report.lines.push(Line { key: name.to_string(), place: values.place.clone(), fate });
     }
+    let first = report.lines.len();
     let mut part = Part { chart, cluster, values, release, name: prefix.clone(), draft, report, jvm: Vec::new() };
     walk(&mut part, &[chart.rows, shared::ROWS], &prefix, values);
+    if !part.truth("enabled", true) || name == chart.name && !release.has(chart.name) {
+        for line in part.report.lines[first..].iter_mut().filter(|line| matches!(line.fate, Fate::Open(_))) {
+            line.fate = Fate::Dropped("the chart is turned off".into());
+        }
+    }
     if name == chart.name && !release.has(chart.name) {
         if clusters::is_taken(&part) {
             return;

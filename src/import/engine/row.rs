@@ -50,15 +50,16 @@ pub const fn row<F>(key: &'static str, to: To<F>) -> Row<F> {
 /// Applies the rows to every key of `values`, in the order of the file, and reports the keys that are in no table. `prefix`
 /// is the key of `values` in the report.
 pub fn walk<W: Writer, F: Fn(&mut W, &Hit) + Copy>(part: &mut W, tables: &[&[Row<F>]], prefix: &str, values: &Tree) {
-    descend(part, tables, (prefix, ""), values);
+    descend(part, tables, (prefix, ""), values, false);
 }
 
-/// `key` is the name of `values` in the report, and `path` in the tables.
+/// `key` is the name of `values` in the report, and `path` in the tables. `is_off` says if a map above has `enabled: false`.
 fn descend<W: Writer, F: Fn(&mut W, &Hit) + Copy>(
     part: &mut W,
     tables: &[&[Row<F>]],
     (key, path): (&str, &str),
     values: &Tree,
+    is_off: bool,
 ) {
     let Node::Map(map) = &values.node else { return };
     let rows = || tables.iter().copied().flatten();
@@ -71,12 +72,21 @@ fn descend<W: Writer, F: Fn(&mut W, &Hit) + Copy>(
         }
         let row = rows().find(|row| row.key == path);
         if row.is_none() && matches!(&entry.value.node, Node::Map(inner) if !inner.is_empty()) {
-            descend(part, tables, (&key, &path), &entry.value);
+            descend(
+                part,
+                tables,
+                (&key, &path),
+                &entry.value,
+                is_off || entry.value.get(&["enabled"]).and_then(helm::truth) == Some(false),
+            );
             continue;
         }
         let hit = Hit { key, place: entry.key.clone(), tree: entry.value.clone() };
         let has_inner = || rows().any(|row| row.key.strip_prefix(&path).is_some_and(|rest| rest.starts_with('.')));
         match row {
+            Some(Row { to: To::Open(_) | To::Feature(_) | To::Only(..), .. }) if is_off && name != "enabled" => {
+                part.tell(&hit, Fate::Default("it is off".into()));
+            }
             Some(row) if !helm::is_nothing(&hit.tree) => apply(part, row.to, &hit),
             None if !has_inner() => {
                 let fate = part.stray(&path, nearest(&path, rows().map(|row| row.key)), &hit.tree);

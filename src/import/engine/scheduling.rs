@@ -1,5 +1,8 @@
 //! Settings of pods that all sources write as Kubernetes does.
 
+use std::collections::HashSet;
+
+use kube_verdict::source::excerpt;
 use serde_json::{Map, Value};
 
 use super::report::Fate;
@@ -27,9 +30,31 @@ pub fn texts(part: &mut impl Writer, hit: &Hit, path: &str) {
     }
 }
 
-/// Converts `podAnnotations`.
+/// Converts `podAnnotations`. Those of one domain configure one program, such as Vault's agent, so it gets all of them or none.
 pub fn pod_annotations(part: &mut impl Writer, hit: &Hit) {
-    texts(part, hit, "podAnnotations");
+    let domain = |key: &str| key.split_once('/').map(|(domain, _)| domain.to_owned());
+    let entries = hit.entries();
+    let is_open =
+        |key: &str, inner: &Hit| matches!(part.objection(key, &inner.value().unwrap_or_default()), Some(Fate::Open(_)));
+    let left_out: HashSet<String> =
+        entries.iter().filter(|(key, inner)| is_open(key, inner)).filter_map(|(key, _)| domain(key)).collect();
+    let (mut rest, mut told) = (hit.clone(), HashSet::new());
+    for (key, inner) in &entries {
+        let Some(domain) = domain(key).filter(|domain| left_out.contains(domain)) else { continue };
+        let fate = match told.insert(domain.clone()) {
+            true => Fate::Open(format!(
+                "all annotations of `{}` are left out, because some may hold a password or a template; name Secrets in the values, or copy all to `{}`",
+                excerpt(&domain),
+                part.path("podAnnotations")
+            )),
+            false => Fate::Dropped("it goes with the other annotations of its domain".into()),
+        };
+        part.tell(inner, fate);
+    }
+    if let Node::Map(map) = &mut rest.tree.node {
+        map.retain(|key, _| domain(key).is_none_or(|domain| !left_out.contains(&domain)));
+    }
+    texts(part, &rest, "podAnnotations");
 }
 
 /// Converts `podLabels` of forks.
