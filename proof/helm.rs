@@ -12,7 +12,12 @@ use crate::support::binary::{Folder, Run, finish, project};
 use crate::support::chart::EVERYTHING;
 use crate::support::platform::profiles;
 
-trials![templates_are_the_rendered_objects, texts_of_users_stay_as_they_are, what_would_be_ignored_is_refused];
+trials![
+    templates_are_the_rendered_objects,
+    texts_of_users_stay_as_they_are,
+    what_would_be_ignored_is_refused,
+    a_parent_sets_registry_and_pull_secrets
+];
 
 /// Returns the path of Helm.
 pub fn program() -> Result<PathBuf> {
@@ -100,4 +105,31 @@ fn what_would_be_ignored_is_refused() {
         "{}",
         run.stderr
     );
+}
+
+fn a_parent_sets_registry_and_pull_secrets() {
+    let folder = Folder::with(&[
+        ("values.yaml", EVERYTHING),
+        ("parent/Chart.yaml", "apiVersion: v2\nname: parent\nversion: 1.0.0\n"),
+    ]);
+    folder
+        .write("parent/values.yaml", "global: { imageRegistry: example.com/hub/, imagePullSecrets: [a, { name: b }] }");
+    let render = |flags: &[&str]| folder.run(&[&["render", "-n", "kafka", "-f", "values.yaml"], flags].concat());
+    assert_eq!(render(&["--chart", "parent/charts/cp"]).code, 0);
+    let job = |objects: &mut Vec<Value>| {
+        objects.iter_mut().find(|one| one["kind"] == "Job").unwrap()["metadata"]["name"].take()
+    };
+    let mut helms = objects(&helm(&folder, "template any parent -n kafka"));
+    let mut ours = objects(&render(&["--set=images.registry=example.com/hub,images.pullSecrets={a,b}"]));
+    let names = [job(&mut helms), job(&mut objects(&render(&[]))), job(&mut ours)];
+    assert!(names[0] != names[1] && names[0].to_string().len() == names[1].to_string().len(), "{names:?}");
+    // The values that the manifests carry do not know the parent.
+    ours.iter()
+        .zip(&helms)
+        .filter(|(ours, _)| ours["kind"] != "ConfigMap")
+        .for_each(|(ours, helms)| assert_eq!(ours, helms));
+
+    assert_eq!(render(&["--chart", "parent/charts/cp", "--set=images.registry=docker.io"]).code, 0);
+    let run = helm(&folder, "template any parent -n kafka");
+    assert!(run.code == 0 && !run.stdout.contains("example.com/hub"), "{}", run.stderr);
 }

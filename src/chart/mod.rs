@@ -1,7 +1,7 @@
 //! A Helm chart of rendered objects, for `cpgen render --chart`.
 //!
 //! ```text
-//! Chart.yaml, values.yaml       it has no values
+//! Chart.yaml, values.yaml       it has no values, and takes the registry and the pull Secrets of a parent
 //! templates/platform.yaml       the same for every platform: checks, prints the objects, and adds the hook of `rollback`
 //! charts/manifests/index.yaml   all that the template knows of the platform
 //! charts/manifests/objects/     the files of `--output-dir`
@@ -15,6 +15,7 @@ mod size;
 
 use std::fmt::Write;
 
+use kube_verdict::pod::pod_template;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -44,6 +45,9 @@ impl Chart {
         let carried = checked.objects().iter().map(|object| &object.value).find(|object| is_carried_values(object));
         let carried = carried.unwrap_or(&Value::Null);
         let hook = rollback::hook(checked, platform, carried);
+        let with_pods =
+            checked.objects().iter().zip(&paths).filter(|(object, _)| pod_template(&object.value).is_some());
+        let workloads: Vec<&String> = with_pods.map(|(_, path)| path).collect();
         let index = json!({
             "format": 1,
             "name": platform.name,
@@ -51,6 +55,7 @@ impl Chart {
             "hasRunner": platform.runner.is_some(),
             "staged": { "configMap": carried["metadata"]["name"], "key": staged::KEY, "lines": carried["data"][staged::KEY] },
             "objects": paths,
+            "workloads": workloads,
             "rollbackHook": hook,
         });
         let release_bytes = size::of_release(&platform.name, &texts, &[TEMPLATE, &index.to_string()]);

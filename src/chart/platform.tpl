@@ -15,6 +15,16 @@
 {{-   fail (printf "this chart is rendered for the namespace %s, not for %s. Add `--namespace %s`, or render it with another `namespace`" $index.namespace .Release.Namespace $index.namespace) }}
 {{- end }}
 
+{{- /* The registry of a parent stands for `images.registry` if that is not set, and its pull Secrets add to ours. */}}
+{{- $global := .Values.global | default dict }}
+{{- $registry := get $global "imageRegistry" | default "" | toString | trimSuffix "/" }}
+{{- $pullSecrets := list }}
+{{- $given := get $global "imagePullSecrets" | default list }}
+{{- range kindIs "slice" $given | ternary $given (list $given) | compact }}
+{{-   $pullSecrets = append $pullSecrets (dict "name" (kindIs "map" . | ternary . (dict "name" .)).name) }}
+{{- end }}
+{{- $images := dict "registry" $registry "pullSecrets" $pullSecrets }}
+
 {{- /* Without a cluster, as in `helm template`, this is empty. With one, it is a list, even if that has no items. */}}
 {{- $cluster := lookup "apps/v1" "StatefulSet" .Release.Namespace "" }}
 {{- if and $cluster $index.hasRunner }}
@@ -32,6 +42,9 @@
 
 {{- /* Each staged setting that runs must stay. Its subject may go, unless that is a listener. */}}
 {{- $way := "Run `cpgen apply -f VALUES --accept other-owner --field-manager helm`, which carries out the stages, and then this command again with --take-ownership" }}
+{{- if or $registry $pullSecrets }}
+{{-   $way = printf "%s. First copy the parent's global registry and pull Secrets to `images.registry` and `images.pullSecrets`" $way }}
+{{- end }}
 {{- $running := lookup "v1" "ConfigMap" .Release.Namespace $index.staged.configMap | dig "data" $index.staged.key "" }}
 {{- if and $runs (not $running) }}
 {{-   fail (printf "the platform %s does not say which settings it runs with, so this change may need stages. %s" $index.name $way) }}
@@ -59,9 +72,35 @@
 {{-   if $position }}
 ---
 {{-   end }}
-{{ $files.Get $path | required (printf "the chart lacks charts/manifests/%s. Run `cpgen render --chart` again" $path) | trimSuffix "\n" }}
+{{-   $text := $files.Get $path | required (printf "the chart lacks charts/manifests/%s. Run `cpgen render --chart` again" $path) }}
+{{-   if and (or $registry $pullSecrets) (has $path $index.workloads) }}
+{{ include "cpgen.withImages" (list (fromYaml $text) $images) }}
+{{-   else }}
+{{ trimSuffix "\n" $text }}
+{{-   end }}
 {{- end }}
 {{- if and $cluster $index.rollbackHook }}
 ---
-{{ toYaml $index.rollbackHook | replace "@NAMESPACE@" .Release.Namespace | replace "@RELEASE@" .Release.Name }}
+{{ include "cpgen.withImages" (list $index.rollbackHook $images) | replace "@NAMESPACE@" .Release.Namespace | replace "@RELEASE@" .Release.Name }}
+{{- end }}
+
+{{- define "cpgen.withImages" }}
+{{-   $object := first . }}
+{{-   $images := last . }}
+{{-   $pod := (dig "jobTemplate" "spec" $object.spec $object.spec).template | default $object }}
+{{-   $before := toJson $pod }}
+{{-   range concat $pod.spec.containers ($pod.spec.initContainers | default list) }}
+{{-     if and $images.registry (hasPrefix "confluentinc/" (toString .image)) }}
+{{-       $_ := set . "image" (printf "%s/%s" $images.registry .image) }}
+{{-     end }}
+{{-   end }}
+{{-   with $images.pullSecrets }}
+{{-     $_ := set $pod.spec "imagePullSecrets" (concat ($pod.spec.imagePullSecrets | default list) . | uniq) }}
+{{-   end }}
+{{- /* The pod of a Job is immutable, so its name ends with a checksum. */}}
+{{-   if and (eq (dig "metadata" "annotations" "cpgen.dev/run" "" $object) "on-change") (ne $before (toJson $pod)) }}
+{{-     $name := $object.metadata.name }}
+{{-     $_ := set $object.metadata "name" (print (trunc (sub (len $name) 10 | int) $name) (print $name (toJson $images) | sha256sum | trunc 10)) }}
+{{-   end }}
+{{-   toJson $object }}
 {{- end }}
