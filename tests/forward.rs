@@ -70,7 +70,11 @@ impl Site {
     }
 
     fn start(&self) -> Forwarding {
-        let mut child = self.command().stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        self.start_with(&[])
+    }
+
+    fn start_with(&self, flags: &[&str]) -> Forwarding {
+        let mut child = self.command().args(flags).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
         Forwarding { lines: BufReader::new(child.stdout.take().unwrap()).lines(), child }
     }
 }
@@ -100,7 +104,11 @@ fn signal(name: &str, process: &str) -> bool {
 }
 
 fn ask(port: u16) -> String {
-    let (mut stream, mut answer) = (TcpStream::connect(("127.0.0.1", port)).unwrap(), String::new());
+    answer(TcpStream::connect(("127.0.0.1", port)).unwrap())
+}
+
+fn answer(mut stream: TcpStream) -> String {
+    let mut answer = String::new();
     stream.write_all(b"?").and_then(|()| stream.read_to_string(&mut answer)).ok();
     answer
 }
@@ -169,4 +177,30 @@ fn the_listener_keeps_its_authentication_also_on_the_way_to_strict_mode() {
     assert!(folder.read("secrets/cp-kafka-tls.yaml").contains(" localhost"));
     let run = folder.run(&["plan", "change", "old.yaml", "values.yaml"]);
     assert_eq!(run.code, 0, "{}", run.stderr);
+}
+
+#[test]
+fn it_listens_on_another_address_only_if_it_is_asked_to() {
+    let site = Site::new(19090);
+    site.runs(&[site.pod("cp-connect-a", 8083, "worker")]);
+    for (flags, is_open) in [(&[][..], false), (&["--address", "127.0.0.2,127.0.0.1"], true)] {
+        let mut forwarding = site.start_with(flags);
+        let port = forwarding.port("connect");
+        assert_eq!(ask(port), "worker");
+        let further = TcpStream::connect(("127.0.0.2", port)).map(|stream| answer(stream) == "worker");
+        assert_eq!(further.ok(), is_open.then_some(true));
+    }
+}
+
+#[test]
+fn brokers_advertise_the_host_of_a_container_and_certificates_hold_it() {
+    let values = "security: { mode: strict }\nkafka: { listeners: { docker: { expose: { portForward: { host: host.docker.internal } } } } }";
+    let folder = Folder::with(&[("values.yaml", values)]);
+    let run = folder.run(&["render"]);
+    assert!(run.stdout.contains("DOCKER://host.docker.internal:") && run.stdout.contains("DOCKER://127.0.0.1:9094"));
+    assert!(!run.stderr.contains("warning"), "{}", run.stderr);
+    folder.run(&["secrets"]);
+    for server in ["kafka", "connect"] {
+        assert!(folder.read(&format!("secrets/cp-{server}-tls.yaml")).contains(" host.docker.internal"), "{server}");
+    }
 }

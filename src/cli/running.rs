@@ -63,6 +63,9 @@ pub struct Forward {
     /// Name of the platform, like `--name`.
     #[arg(value_name = "NAME", value_parser = name, conflicts_with = "name")]
     pub platform: Option<String>,
+    /// Also listen on this IP of your machine, such as that of Docker's bridge. Whoever reaches it can use the ports.
+    #[arg(long = "address", value_name = "IP", value_delimiter = ',')]
+    pub(crate) further_addresses: Vec<std::net::IpAddr>,
     /// The platform.
     #[command(flatten)]
     pub address: Address,

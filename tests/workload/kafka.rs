@@ -312,6 +312,10 @@ fn passthrough() -> Vec<Case> {
                     && i.get("Service", "-own-0").is_null()
             },
         ),
+        case("portForward.host", exposed(json!({ "portForward": { "host": "host.docker.internal" } })), |i| {
+            has(Some(&advertised(i, "pod.properties")), "OWN://host.docker.internal:{19090+ordinal}")
+        }),
+        refused("a URL as the local host", exposed(json!({ "portForward": { "host": "http://a" } })), "bad-host"),
         refused("local ports beyond the last", exposed(json!({ "portForward": { "first": 65535 } })), "bad-format"),
         case("clusterIP.host", way("clusterIP", json!({ "port": 443 })), move |i| {
             has_services(i) && i.get("Ingress", "-own").is_null()

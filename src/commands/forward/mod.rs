@@ -14,12 +14,14 @@ mod routes;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::io::{self, Write};
+use std::net::{IpAddr, Ipv6Addr, TcpListener};
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow};
 use kube_verdict::source::visible;
 
 use super::Failure;
+use super::input::wrong_flag;
 use super::running::{target, unread};
 use crate::apply::{Host, System, locate};
 use crate::cli::Forward;
@@ -36,12 +38,15 @@ const ADD_LISTENER: &str =
     "for Kafka, add `laptop: { port: 9095, expose: { portForward: {} } }` to kafka.listeners, and apply it";
 
 pub fn run(args: &Forward) -> Result<(), Failure> {
+    let addresses = args.further_addresses.clone();
+    addresses.iter().try_for_each(check_address)?;
     let kubectl = Process::pinned(target(&args.address.connection)).map_err(unread)?;
     let name = args.platform.as_deref().or(args.address.name.as_deref());
     let (namespace, platform) = locate(&kubectl, args.address.namespace.as_deref(), name).map_err(unread)?;
     let pods = Query::new(Some(&namespace), &["pod"]).label(PLATFORM_LABEL, Some(&platform));
     let host = System::new();
-    let mut forwarder = Forwarder { kubectl, namespace, pods, relays: BTreeMap::new(), unprinted: String::new() };
+    let mut forwarder =
+        Forwarder { kubectl, namespace, addresses, pods, relays: BTreeMap::new(), unprinted: String::new() };
     forwarder.refresh().map_err(Failure::Io)?;
     match forwarder.relays.keys().next() {
         Some(Entrance::Broker(_)) => {}
@@ -52,6 +57,10 @@ pub fn run(args: &Forward) -> Result<(), Failure> {
                 "no pod of {platform} in namespace {namespace} has a port to forward; {ADD_LISTENER}"
             )));
         }
+    }
+    for ip in forwarder.addresses.iter().filter(|ip| !ip.is_loopback()) {
+        let whom = if ip.is_unspecified() { "this machine".to_owned() } else { ip.to_string() };
+        host.print(&format!("warning: whoever reaches {whom} can use these ports, and no NetworkPolicy applies\n"));
     }
     host.print("forwarding until Ctrl-C\n");
     let (mut refreshed, mut warning) = (host.now(), Warning::default());
@@ -70,9 +79,23 @@ pub fn run(args: &Forward) -> Result<(), Failure> {
     Ok(())
 }
 
+fn check_address(ip: &IpAddr) -> Result<(), Failure> {
+    let wrong = |sentence, fix: &str| wrong_flag("--address", sentence, fix.to_owned());
+    if *ip == Ipv6Addr::UNSPECIFIED {
+        return Err(wrong(
+            format!("`{ip}` would take the ports of `localhost` too"),
+            "name one IPv6 address, or `0.0.0.0`",
+        ));
+    }
+    let bound = TcpListener::bind((*ip, 0)).map(drop);
+    bound.map_err(|error| wrong(format!("cannot listen on {ip}: {error}"), "name an address of this machine"))
+}
+
 struct Forwarder {
     kubectl: Process,
     namespace: String,
+    /// Where it listens beside loopback.
+    addresses: Vec<IpAddr>,
     pods: Query,
     relays: BTreeMap<Entrance, Relay>,
     /// A line for each new port.
@@ -86,7 +109,7 @@ impl Forwarder {
             relay.lead_to(routes.remove(entrance).and_then(|route| route.destination));
         }
         for (entrance, route) in routes {
-            let listen = |port| Relay::listen(port, &self.kubectl, &self.namespace);
+            let listen = |port| Relay::listen(port, &self.addresses, &self.kubectl, &self.namespace);
             let relay = match entrance {
                 Entrance::Broker(port) => listen(port).map_err(|error| {
                     anyhow!("cannot listen on localhost:{port}: {error}; end the program that has it, or change `portForward.first`")

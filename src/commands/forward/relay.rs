@@ -1,7 +1,8 @@
 //! One local port, whose connections go through a tunnel to the current pod.
 
+use std::collections::BTreeSet;
 use std::io::{self, ErrorKind};
-use std::net::{Ipv4Addr, Ipv6Addr, Shutdown, TcpListener, TcpStream};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, Shutdown, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 
@@ -25,15 +26,25 @@ struct Upstream {
 }
 
 impl Relay {
-    /// Listens on the loopback addresses. Port 0 stands for any free one.
-    pub fn listen(port: u16, kubectl: &Process, namespace: &str) -> io::Result<Relay> {
-        let ipv4 = TcpListener::bind((Ipv4Addr::LOCALHOST, port))?;
-        let local_port = ipv4.local_addr()?.port();
-        // `localhost` means both addresses, so no other program may have the second one. A machine may lack IPv6.
-        let ipv6 = match TcpListener::bind((Ipv6Addr::LOCALHOST, local_port)) {
-            Err(error) if error.kind() == ErrorKind::AddrInUse => return Err(error),
-            result => result.ok(),
+    /// Listens on the loopback addresses, and on `further` ones. Port 0 stands for any free one.
+    pub fn listen(port: u16, further: &[IpAddr], kubectl: &Process, namespace: &str) -> io::Result<Relay> {
+        let first = if further.iter().any(|ip| *ip == Ipv4Addr::UNSPECIFIED) {
+            Ipv4Addr::UNSPECIFIED
+        } else {
+            Ipv4Addr::LOCALHOST
         };
+        let mut listeners = vec![TcpListener::bind((first, port))?];
+        let local_port = listeners[0].local_addr()?.port();
+        // `localhost` means both addresses, so no other program may have the second one. A machine may lack IPv6.
+        match TcpListener::bind((Ipv6Addr::LOCALHOST, local_port)) {
+            Err(error) if error.kind() == ErrorKind::AddrInUse => return Err(error),
+            result => listeners.extend(result),
+        }
+        let is_bound =
+            |ip: &IpAddr| *ip == first || *ip == Ipv6Addr::LOCALHOST || ip.is_ipv4() && first.is_unspecified();
+        for ip in further.iter().filter(|ip| !is_bound(ip)).collect::<BTreeSet<_>>() {
+            listeners.push(TcpListener::bind((*ip, local_port))?);
+        }
         let upstream = Arc::new(Upstream {
             kubectl: Process::new(kubectl.target().clone()),
             namespace: namespace.to_owned(),
@@ -41,7 +52,7 @@ impl Relay {
             tunnel: Mutex::default(),
             warning: Mutex::default(),
         });
-        for listener in ipv6.into_iter().chain([ipv4]) {
+        for listener in listeners {
             let upstream = upstream.clone();
             thread::spawn(move || upstream.serve(&listener));
         }

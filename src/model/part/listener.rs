@@ -250,18 +250,21 @@ pub struct BrokerServices {
     pub annotations: IndexMap<String, String>,
 }
 
-/// Consecutive ports of `localhost`, one for each broker.
+/// Consecutive ports of your machine, one for each broker.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct BrokerPortForwards {
     /// Local port of the first broker. The ports follow the ids: 19090, 19091, 19092. Give each platform its own, so that
     /// no client reaches the wrong one.
     pub first: Port,
+    /// The name under which clients reach your machine, such as `host.docker.internal` for those in a container. It opens no
+    /// port to the network.
+    pub host: String,
 }
 
 impl Default for BrokerPortForwards {
     fn default() -> BrokerPortForwards {
-        BrokerPortForwards { first: Port(19090) }
+        BrokerPortForwards { first: Port(19090), host: "localhost".to_owned() }
     }
 }
 

@@ -171,6 +171,8 @@ impl Collected<'_> {
         }
         // For `kubectl port-forward`.
         names.push("localhost".to_owned());
+        let forwarded = self.context.values.kafka.listeners.values().filter_map(|one| one.expose.port_forward.as_ref());
+        names.extend(forwarded.map(|ports| ports.host.trim_matches(['[', ']']).to_owned()));
         self.entry(secret).names.extend(names);
     }
 }

@@ -137,7 +137,7 @@ impl<'a> Listeners<'a> {
             (Some(node_port), _) if node_port.advertise.host.is_empty() => "{hostIP}".to_owned(),
             (Some(node_port), _) => node_port.advertise.host.clone(),
             (None, Some(hosts)) => hosts.host.to_owned(),
-            (None, None) if listener.is_forwarded() => "localhost".to_owned(),
+            (None, None) if let Some(ports) = &listener.expose.port_forward => ports.host.clone(),
             (None, None) => format!("{{pod}}.{}", pool.domain),
         };
         let port = match listener.expose.first_port() {

@@ -6,6 +6,7 @@ use kube_verdict::source::Findings;
 
 use super::COMPONENT;
 use super::advertise::Listeners;
+use crate::model::part::format::host_mistake;
 use crate::model::part::listener::FORWARD_ANNOTATION;
 use crate::model::resolved::{Context, Instance};
 
@@ -34,6 +35,12 @@ pub fn check(context: &Context, listeners: &Listeners, findings: &mut Findings) 
     let mut taken = HashMap::new();
     for (key, first, _) in forwarded(listeners) {
         let path = ["kafka", "listeners", key, "expose", "portForward"];
+        let host = kafka.listeners[key].expose.port_forward.as_ref().map_or("", |ports| &ports.host);
+        if let Some((sentence, fix)) =
+            host_mistake(host, host, "write one DNS name or IP address, without scheme and port")
+        {
+            context.error(findings, "bad-host", &[&path[..], &["host"]].concat(), sentence, fix);
+        }
         if key == kafka.inter_broker_listener || key == kafka.client_listener {
             let sentence = "the platform's own pods use this listener, and could no longer reach it";
             let fix = "add another listener for it: `laptop: { port: 9095, expose: { portForward: {} } }`";
@@ -41,7 +48,13 @@ pub fn check(context: &Context, listeners: &Listeners, findings: &mut Findings) 
         }
         for (id, _) in kafka.brokers.iter().filter(|(_, broker)| broker.advertise.contains_key(key)) {
             let sentence = "`cpgen forward` does not open this address";
-            context.error(findings, RULE, &["kafka", "brokers", id, "advertise", key], sentence, "remove it");
+            context.error(
+                findings,
+                RULE,
+                &["kafka", "brokers", id, "advertise", key],
+                sentence,
+                "remove it, and set `host` in `portForward`",
+            );
         }
         let mut ports = context.facts.cluster.brokers().map(|node| listeners.port_of(first, node.id));
         if let Some((port, other)) = ports.find_map(|port| Some((port, taken.insert(port, key)?))) {
