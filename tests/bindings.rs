@@ -146,3 +146,70 @@ fn a_plan_admits_the_namespace_to_both_listeners_while_it_moves() {
     assert_eq!(policy("move-clients"), [9099, 9100]);
     assert_eq!(policy("change-listeners"), [9100]);
 }
+
+const MTLS: &str = "
+name: orders
+namespace: streaming
+security: { mode: strict }
+kafka: { networkPolicy: { enabled: true }, listeners: { apps: { port: 9099, tls: { clientAuth: required } } } }
+users: { 'CN=shop,O=example': { binding: { namespace: web } } }
+";
+const OF_MTLS: &str = "secrets/web_orders-cn-shop-o-example-binding.yaml";
+
+#[test]
+fn a_certificate_is_kept_renewed_and_bridged_to_an_old_ca() {
+    let (folder, second) = (Folder::with(&[("values.yaml", MTLS)]), "--set=security.caGeneration=2");
+    let chain = |flags: &[&str]| {
+        secrets(&folder, flags);
+        key(&folder, OF_MTLS, "tls.crt")
+    };
+    let first = chain(&[]);
+    assert_eq!(admitted(&folder.run(&["render"]).stdout), [9099]);
+    let java = key(&folder, OF_MTLS, "client.properties");
+    assert!(java.contains("security.protocol=SSL\n") && java.contains("ssl.keystore.key=-----BEGIN PRIVATE"), "{java}");
+    assert_eq!(chain(&[]), first);
+    assert_ne!(chain(&["--renew"]), first);
+    // Also through a renewal and a revert.
+    for (flags, length) in [(&[second][..], 2), (&[second, "--renew"], 2), (&[], 2), (&[second, "--drop-old-cas"], 1)] {
+        let now = chain(flags);
+        assert_eq!(now.matches("BEGIN").count(), length, "{flags:?}");
+        assert!(flags.contains(&"--renew") || chain(flags) == now, "{flags:?}");
+    }
+    assert!(secrets(&folder, &["--set=users=null"]).stderr.contains("stays valid"));
+}
+
+#[test]
+fn cert_manager_gets_a_certificate_in_the_namespace_of_the_application() {
+    let (company, folder) = (folder(), Folder::with(&[("values.yaml", MTLS)]));
+    let issuer = "--set=security.issuer.name=company,security.issuer.kind=ClusterIssuer";
+    secrets(&company, &[]);
+    folder.write("secrets/ca/orders-issuer.crt", company.read("secrets/ca/orders-client-ca.crt"));
+    secrets(&folder, &[issuer]);
+    let file = OF_MTLS.replace(".yaml", "_certificate.yaml");
+    let order = &documents(&folder.read(&file))[0];
+    assert!(
+        order["metadata"]["namespace"] == "web" && order["spec"]["literalSubject"] == "CN=shop,O=example",
+        "{order}"
+    );
+    assert!(
+        !folder.read(OF_MTLS).contains("PRIVATE") && folder.read(OF_MTLS).contains("${dir:/bindings/kafka:tls.key}")
+    );
+    assert!(secrets(&folder, &[issuer, "--set=users=null"]).stdout.contains(&format!("unused   {file}")));
+}
+
+#[test]
+fn no_application_gets_the_certificate_of_somebody_else() {
+    let bound = |name: &str| json!({ name: { "binding": {} } });
+    let admin = json!({ "authorization": { "superUsers": ["CN=a.admin"] } });
+    for (change, reason) in [
+        (json!({ "users": bound("CN=orders-node") }), "subject of a server"),
+        (json!({ "kafka": admin, "teams": { "a": { "owns": ["a."], "users": bound("CN=a.admin") } } }), "super user"),
+        (json!({ "kafka": { "config": { "ssl.principal.mapping.rules": "RULE:CN=(.*),.*/$1/" } } }), "another name"),
+        (json!({ "users": { "CN=shop,O=example": { "binding": { "listener": "replication" } } } }), "no listener"),
+        (json!({ "security": { "issuer": { "name": "company" } } }), "ClusterIssuer"),
+    ] {
+        let folder = Folder::with(&[("values.yaml", MTLS)]);
+        let run = folder.run(&["secrets", "--set-json", &change.to_string()]);
+        assert!(run.code == 2 && run.stderr.contains(reason) && !folder.has("secrets"), "{change}: {}", run.stderr);
+    }
+}

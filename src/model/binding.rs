@@ -13,8 +13,9 @@ use super::part::binding::Binding;
 use super::part::listener::Listener;
 use super::part::sasl::Mechanism;
 use super::part::secret::SecretKey;
-use super::resolved::{Context, Instance, bootstrap_servers};
-use super::security::interfaces;
+use super::part::tls::{ClientAuth, ListenerTls};
+use super::resolved::{Context, Instance, bootstrap_servers, is_subject};
+use super::security::{Authority, Certificate, interfaces};
 
 const RULE: &str = "unusable-binding";
 
@@ -37,8 +38,14 @@ pub(crate) struct BindingSecret {
     /// `None` without TLS, and for a public CA. It names no Secret if the brokers have key stores of their own.
     pub ca: Option<SecretKey>,
     pub user: String,
-    pub mechanism: Mechanism,
-    pub password: SecretKey,
+    pub credential: Credential,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Credential {
+    Password(Mechanism, SecretKey),
+    /// Its `secret` is the one that cert-manager would fill.
+    Certificate(Certificate),
 }
 
 /// What is wrong, and how to correct it.
@@ -74,24 +81,36 @@ fn open_to_applications<'v>(values: &'v Values, name: &str) -> Option<&'v Listen
 impl BoundUser<'_> {
     /// Returns the listener of the application, if one takes its login.
     pub fn listener<'v>(&self, values: &'v Values) -> Option<(&'v str, &'v Listener)> {
-        let (mechanism, _) = self.user.scram()?;
+        let takes = |listener: &Listener| match self.user.scram() {
+            Some((mechanism, _)) => listener.takes(mechanism) && !listener.needs_certificate(),
+            None => {
+                // A certificate from the CA of the nodes could pose as one.
+                let asks = |tls: &ListenerTls| tls.client_auth != ClientAuth::None && tls.node_subject.is_empty();
+                is_subject(self.name) && listener.authentication.is_none() && listener.tls.as_ref().is_some_and(asks)
+            }
+        };
         let names = values.kafka.listeners.keys();
         names
             .filter(|name| self.binding.listener.as_ref().is_none_or(|wanted| wanted == *name))
             .filter_map(|name| Some((name.as_str(), open_to_applications(values, name)?)))
-            .filter(|(_, listener)| listener.takes(mechanism) && !listener.needs_certificate())
+            .filter(|(_, listener)| takes(listener))
             .min_by_key(|(_, listener)| !listener.expose.ways().is_empty())
     }
 
-    fn secret(&self, values: &Values, instances: &[Instance]) -> Result<BindingSecret, Problem> {
+    fn secret(
+        &self,
+        values: &Values,
+        instances: &[Instance],
+        certificates: &[Certificate],
+    ) -> Result<BindingSecret, Problem> {
         let problem = |sentence: &str, fix| (sentence.to_owned(), fix);
         if !values.kafka.enabled {
             return Err(problem("a binding is only for the platform's own brokers", "remove it"));
         }
-        let (mechanism, password) = self.user.scram().ok_or_else(|| {
-            let fix = "add `authentication` to the user, or take `cpgen show client` for mTLS, PLAIN and OAuth";
-            problem("a binding needs a user with a SCRAM password", fix)
-        })?;
+        if self.user.scram().is_none() && !is_subject(self.name) {
+            let fix = "add `authentication` to the user, name it like `CN=shop`, or take `cpgen show client` for PLAIN and OAuth";
+            return Err(problem("a binding needs a user with a SCRAM password or a certificate", fix));
+        }
         let home = values.namespace.as_ref().ok_or_else(|| {
             problem(
                 "brokers advertise names that only their own namespace can resolve",
@@ -100,11 +119,11 @@ impl BoundUser<'_> {
         })?;
         let (listener_name, listener) = self.listener(values).ok_or_else(|| {
             let named = self.binding.listener.as_ref().map(|name| format!(" `{}`", excerpt(name))).unwrap_or_default();
-            let sentence = format!("no listener{named} lets other pods in with {} alone", mechanism.name());
-            (
-                sentence,
-                "name a key of kafka.listeners in `listener` that has this mechanism and needs no client certificate",
-            )
+            let (login, fix) = match self.user.scram() {
+                Some((mechanism, _)) => (mechanism.name(), "name a key of kafka.listeners in `listener` that has this mechanism and needs no client certificate"),
+                None => ("a certificate", "add one to kafka.listeners, with `tls: { clientAuth: required }` and no `authentication`"),
+            };
+            (format!("no listener{named} lets other pods in with {login} alone"), fix)
         })?;
         let bootstrap = bootstrap_servers(instances, listener_name);
         if bootstrap.contains('<') {
@@ -113,16 +132,57 @@ impl BoundUser<'_> {
         }
         // The values cannot choose the name: a team could replace any Secret in any namespace.
         let user_part = self.name.to_ascii_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
+        let name = format!("{}-{user_part:.100}-binding", values.name.0);
+        let credential = match self.user.scram() {
+            Some((mechanism, password)) => Credential::Password(mechanism, password.clone()),
+            None => Credential::Certificate(self.certificate(values, listener, &name, certificates)?),
+        };
         Ok(BindingSecret {
             namespace: self.binding.namespace.as_ref().unwrap_or(home).0.clone(),
-            name: format!("{}-{user_part:.100}-binding", values.name.0),
+            name,
             bootstrap,
             protocol: listener.exposed_protocol(),
             ca: listener.tls.as_ref().filter(|tls| !tls.ca.is_empty()).map(|tls| SecretKey::of(&tls.secret, &tls.ca)),
             user: self.name.to_owned(),
-            mechanism,
-            password: password.clone(),
+            credential,
         })
+    }
+
+    /// Returns the user's certificate, from the CA of its listener. It must give nobody the name of another user.
+    fn certificate(
+        &self,
+        values: &Values,
+        listener: &Listener,
+        binding: &str,
+        all: &[Certificate],
+    ) -> Result<Certificate, Problem> {
+        let problem = |sentence: &str, fix| Err((sentence.to_owned(), fix));
+        let kafka = &values.kafka;
+        let secret = listener.tls.as_ref().filter(|tls| !tls.ca.is_empty()).map_or("", |tls| &tls.secret);
+        let Some(served) = all.iter().find(|one| one.secret == secret && one.authority == Authority::Clients) else {
+            return problem(
+                "the listener has no CA for applications",
+                "give it a `tls.secret` of its own, with `ca.crt`",
+            );
+        };
+        let mut properties = kafka.config.keys().chain(kafka.config_from_secrets.keys());
+        if properties.any(|name| name.ends_with("principal.mapping.rules") || name == "principal.builder.class") {
+            return problem(
+                "brokers turn the subject into another name",
+                "remove `binding`, and issue the certificate yourself",
+            );
+        }
+        let is_super_user = kafka.authorization.iter().any(|own| own.super_users.iter().any(|user| user == self.name))
+            || kafka.config.get("super.users").is_some_and(|users| users.contains(self.name));
+        if all.iter().any(|one| one.subject == self.name) || is_super_user && self.path[0] == "teams" {
+            return problem("the application would get the subject of a server or a super user", "rename the user");
+        }
+        let is_elsewhere = self.binding.namespace.is_some() && self.binding.namespace != values.namespace;
+        if served.issuer(values).is_some_and(|issuer| is_elsewhere && !issuer.kind.contains("Cluster")) {
+            return problem("an Issuer signs only in its own namespace", "name a ClusterIssuer in `security.issuer`");
+        }
+        let (secret, subject) = (format!("{binding}-tls"), self.name.to_owned());
+        Ok(Certificate { secret, subject, names: BTreeSet::new(), is_client: true, ..served.clone() })
     }
 }
 
@@ -143,14 +203,15 @@ fn key_owners<'a>(values: &'a Values, instances: &'a [Instance]) -> HashMap<(&'a
 pub(super) fn resolve(
     context: &Context,
     instances: &[Instance],
+    certificates: &[Certificate],
     findings: &mut Findings,
 ) -> Vec<Result<BindingSecret, String>> {
     let values = context.values;
     let (mut owners, mut names, mut secrets) = (None, HashMap::new(), Vec::new());
     for bound in bound_users(values) {
         let owners = owners.get_or_insert_with(|| key_owners(values, instances));
-        let secret = bound.secret(values, instances).and_then(|secret| {
-            if owners.get(&(&*secret.password.secret, &*secret.password.key)) != Some(&1) {
+        let secret = bound.secret(values, instances, certificates).and_then(|secret| {
+            if matches!(&secret.credential, Credential::Password(_, at) if owners.get(&(&*at.secret, &*at.key)) != Some(&1)) {
                 let sentence =
                     "the application would get a key of a Secret that belongs to a server or another user too";
                 return Err((sentence.to_owned(), "give this user a password of its own in `authentication`"));

@@ -19,6 +19,7 @@ const BEGIN: &str = "-----BEGIN CERTIFICATE-----";
 
 pub(super) struct Authority {
     issuer: Issuer<'static, KeyPair>,
+    params: CertificateParams,
     /// Its certificate.
     pub pem: String,
     /// False until it is in the folder.
@@ -61,7 +62,8 @@ impl Authority {
             let key = KeyPair::generate()?;
             return Ok(Authority {
                 pem: params.self_signed(&key)?.pem(),
-                issuer: Issuer::new(params, key),
+                issuer: Issuer::new(params.clone(), key),
+                params,
                 is_saved: false,
             });
         };
@@ -69,7 +71,7 @@ impl Authority {
         let text = text.replace("\r\n", "\n");
         let (key, pem) = text.split_at(text.find(BEGIN).with_context(broken)?);
         let key = KeyPair::from_pem(key).with_context(broken)?;
-        Ok(Authority { pem: pem.to_owned(), issuer: Issuer::new(params, key), is_saved: true })
+        Ok(Authority { pem: pem.to_owned(), issuer: Issuer::new(params.clone(), key), params, is_saved: true })
     }
 
     /// Returns the file with the key and the certificate of a CA.
@@ -81,6 +83,13 @@ impl Authority {
     pub fn save(&self, folder: &Folder, platform: &str, name: &str) -> Result<()> {
         folder.write_file(&format!("ca/{platform}-{name}.crt"), &self.pem)?;
         folder.write_file(&Authority::file(platform, name), &(self.issuer.key().serialize_pem() + &self.pem))
+    }
+
+    /// Returns a certificate for another CA, so that whoever trusts this one accepts what the other signs.
+    pub fn vouch_for(&self, other: &Authority) -> Result<String> {
+        let mut params = other.params.clone();
+        params.use_authority_key_identifier_extension = true;
+        Ok(params.signed_by(other.issuer.key(), &self.issuer)?.pem())
     }
 
     /// Returns a certificate and its new key.

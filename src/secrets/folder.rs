@@ -163,11 +163,26 @@ impl Folder {
         json!({ "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": secret.keys })
     }
 
-    fn write_manifest(&self, file: &str, manifest: &Value) -> Result<()> {
-        let mut text = String::new();
-        yaml::write(manifest, &mut text);
-        self.write_file(file, &format!("{}\n", text.trim_end()))
+    /// Returns the text of a Certificate of cert-manager.
+    pub fn certificate(&self, namespace: &str, name: &str, spec: Value) -> String {
+        let metadata = self.manifest(Some(namespace), name, &Secret::default())["metadata"].take();
+        text(&json!({ "apiVersion": "cert-manager.io/v1", "kind": "Certificate", "metadata": metadata, "spec": spec }))
     }
+
+    fn write_manifest(&self, file: &str, manifest: &Value) -> Result<()> {
+        self.write_file(file, &text(manifest))
+    }
+}
+
+fn text(manifest: &Value) -> String {
+    let mut text = String::new();
+    yaml::write(manifest, &mut text);
+    format!("{}\n", text.trim_end())
+}
+
+/// Returns the file with the Certificate of a binding.
+pub(super) fn certificate_file(namespace: &str, name: &str) -> String {
+    binding_file(namespace, &format!("{name}_certificate"))
 }
 
 /// Returns the file of an application's Secret. No other Secret has it, because names cannot contain `_`.

@@ -2,6 +2,7 @@
 
 mod authority;
 mod binding;
+mod client;
 mod folder;
 mod passwords;
 
@@ -55,6 +56,9 @@ impl Edit {
 struct Run<'a> {
     folder: &'a Folder,
     platform: &'a str,
+    values: &'a Values,
+    /// The file and the text of each Certificate for cert-manager.
+    orders: BTreeMap<String, String>,
     edits: BTreeMap<String, Edit>,
     authorities: BTreeMap<String, Authority>,
 }
@@ -67,7 +71,14 @@ pub(crate) fn make(
     bindings: &[&BindingSecret],
     options: &Options,
 ) -> Result<Report> {
-    let mut run = Run { folder, platform: &platform.name, edits: BTreeMap::new(), authorities: BTreeMap::new() };
+    let mut run = Run {
+        folder,
+        platform: &platform.name,
+        values,
+        orders: BTreeMap::new(),
+        edits: BTreeMap::new(),
+        authorities: BTreeMap::new(),
+    };
     for certificate in platform.certificates.iter().filter(|certificate| !certificate.is_issued(values)) {
         run.certificate(certificate, options)?;
     }
@@ -105,6 +116,13 @@ pub(crate) fn make(
     for (BindingSecret { namespace, name, .. }, edit) in binding_edits {
         let outcome = edit.save(|secret| folder.write_binding(namespace, name, secret))?;
         report.files.push((folder::binding_file(namespace, name), outcome));
+    }
+    for (file, text) in run.orders {
+        let outcome = match folder.read_file(&file)? {
+            Some(before) if before == text => "kept",
+            before => folder.write_file(&file, &text).map(|()| if before.is_some() { "updated" } else { "created" })?,
+        };
+        report.files.push((file, outcome));
     }
     Ok(report)
 }

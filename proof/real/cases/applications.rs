@@ -1,4 +1,4 @@
-//! Clients of a strict platform: a pod that has only its binding, and a laptop behind `cpgen forward`.
+//! Clients of a strict platform: a pod that has only its binding, and a laptop or a container behind `cpgen forward`.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -8,29 +8,30 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, anyhow, ensure};
-use serde_json::json;
+use serde_json::{Value, json};
 
-use super::strict::secrets;
-use super::{Case, Shape, Shared, When};
+use super::Case;
+use super::strict::{case, secrets, start_cert_manager};
 use crate::real::applier::Applier;
 use crate::real::build::{Line, conda};
 use crate::real::cluster::Cluster;
+use crate::real::cluster::control_plane::ADDRESS;
 use crate::real::cluster::process::{Process, run, tail, wait};
 use crate::real::platform::{Platform, make_namespace, remove_namespace};
 use crate::real::stand::Stand;
 
 /// These cases run on real nodes.
-pub const CASES: &[Case] = &[Case {
-    name: "applications::rotation",
-    shape: Shape::Real(Shared::Nothing),
-    when: When::LongNewest,
-    run: rotation,
-}];
+pub const CASES: &[Case] = &[
+    case("applications::rotation", rotation),
+    case("applications::certificate", certificate),
+    case("applications::issued", issued),
+];
 
-/// Writes `java-$1` and `kcat-$1`.
+/// Writes `java-$1` and `kcat-$1`, to the brokers of the binding or to `$2`.
 const PRODUCE: &str = r#"cd /bindings/kafka
-echo "kcat-$1" | /host/ld-linux-*.so.* --library-path /conda/lib:/host /conda/bin/kcat -F librdkafka.properties -P -t orders -m 30
-echo "java-$1" | kafka-console-producer --bootstrap-server "$(<bootstrap.servers)" --command-config client.properties --topic orders --sync"#;
+servers=${2:-$(<bootstrap.servers)}
+echo "kcat-$1" | /host/ld-linux-*.so.* --library-path /conda/lib:/host /conda/bin/kcat -F librdkafka.properties -X "bootstrap.servers=$servers" -P -t orders -m 30 -X message.timeout.ms=30000
+echo "java-$1" | kafka-console-producer --bootstrap-server "$servers" --command-config client.properties --topic orders --sync"#;
 
 /// The CA is replaced in three rolling updates while the laptop writes, and then the password.
 fn rotation(stand: &mut Stand) -> Result<String> {
@@ -86,8 +87,117 @@ fn rotation(stand: &mut Stand) -> Result<String> {
     Ok(format!("{:.0} s; {} records, none lost or failed", begin.elapsed().as_secs_f64(), written.len()))
 }
 
-/// Starts a pod with the current binding, and returns the records that it has written. The laptop gets a copy of its files.
-fn application(cluster: &Cluster, name: &str) -> Result<[String; 2]> {
+/// One node, and the user `CN=shop,O=example` with a binding in `namespace`.
+fn with_mtls(stand: &mut Stand, name: &str, namespace: &str, more: &Value) -> Result<Platform> {
+    stand.clear()?;
+    let shop =
+        json!({ "acls": [{ "topic": "orders", "operations": ["Write"] }], "binding": { "namespace": namespace } });
+    let tls = json!({ "clientAuth": "required" });
+    let docker = json!({ "port": 9096, "tls": tls, "expose": { "portForward": { "host": "host.docker.internal" } } });
+    let listeners = json!({ "external": null, "apps": { "port": 9099, "tls": tls }, "docker": docker });
+    let platform = Platform::of_profile("nodes", name, &["--kube-version", stand.kube_version()]).changed(&json!({
+        "security": { "mode": "strict" },
+        "kafka": { "roles": ["broker", "controller"], "replicas": 1, "listeners": listeners },
+        "topics": { "orders": { "partitions": 1 } },
+        "users": { "CN=shop,O=example": shop, "*": { "quotas": { "controllerMutationRate": 1 } } },
+        "provisioning": { "platformQuotas": { "controllerMutationRate": 1000 } },
+    }));
+    let platform = platform.changed(more);
+    platform.make_namespace(&stand.cluster)?;
+    stand.changed_to(platform.clone());
+    Ok(platform)
+}
+
+const OF_MTLS: &str = "orders-cn-shop-o-example-binding";
+
+/// Runs a tool of Kafka in the first broker.
+fn as_node(cluster: &Cluster, platform: &Platform, tool: &str) -> Result<String> {
+    let command = format!("{tool} --bootstrap-server localhost:9091 --command-config /etc/cpgen/live/admin.properties");
+    cluster.ask(&["exec", "-n", &platform.namespace, "orders-kafka-0", "--", "bash", "-c", &command])
+}
+
+fn has_records(cluster: &Cluster, platform: &Platform, count: usize) -> Result<String> {
+    let offsets = as_node(cluster, platform, "kafka-get-offsets --topic orders")?;
+    ensure!(offsets.trim() == format!("orders:0:{count}"), "{offsets}");
+    Ok(format!("{count} records of Java and librdkafka"))
+}
+
+/// A certificate of `cpgen secrets` works from a container behind `cpgen forward`, after a renewal, and with an old and a new CA.
+fn certificate(stand: &mut Stand) -> Result<String> {
+    let old = with_mtls(stand, "certified", "web", &json!({}))?;
+    let (cluster, new) = (&stand.cluster, old.changed(&json!({ "security": { "caGeneration": 2 } })));
+    make_namespace(cluster, "web", &[])?;
+    secrets(cluster, &old, &[])?;
+    Applier::of(cluster, &old, &[])?.ends(0, &[])?;
+    let quotas = as_node(cluster, &old, "kafka-configs --describe --user cpgen-node")?;
+    ensure!(quotas.contains("controller_mutation_rate=1000"), "{quotas}");
+    let start = |name: &str| start_pod(cluster, "web", name, json!({ "secret": { "secretName": OF_MTLS } }));
+    start("first")?;
+    produce(cluster, "web", "first", "")?;
+
+    // The pod has a network of its own, in which this machine is `ADDRESS`.
+    for flags in [&[][..], &["--address", ADDRESS]] {
+        let mut command = cluster.command("cpgen")?;
+        let _forward = Process::start(
+            "forward",
+            &cluster.folder().join("logs"),
+            command.args(["forward", "-n", "certified"]).args(flags),
+        )?;
+        wait("the forwarded port", Duration::from_secs(60), || Ok(std::net::TcpStream::connect("127.0.0.1:19090")?))?;
+        let written = produce(cluster, "web", "first", "host.docker.internal:19090");
+        match written {
+            Err(error) if flags.is_empty() => ensure!(format!("{error:#}").contains("Connection refused"), "{error:#}"),
+            written => ensure!(written.map(|()| !flags.is_empty())?, "the ports are open without --address"),
+        }
+    }
+
+    secrets(cluster, &old, &["--renew"])?;
+    start("renewed")?;
+    produce(cluster, "web", "renewed", "")?;
+    secrets(cluster, &new, &[])?;
+    start("bridged")?;
+    produce(cluster, "web", "bridged", "")?;
+    Applier::of(cluster, &new, &["--accept", "client-login,only-copy"])?.ends(0, &[])?;
+    produce(cluster, "web", "bridged", "")?;
+    ensure!(produce(cluster, "web", "renewed", "").is_err(), "the old CA still works");
+    remove_namespace(cluster, "web")?;
+    has_records(cluster, &new, 10)
+}
+
+/// cert-manager issues the certificate of an application, and renews it.
+fn issued(stand: &mut Stand) -> Result<String> {
+    const HERE: &str = "ordered";
+    let platform = with_mtls(stand, HERE, HERE, &json!({ "security": { "issuer": { "name": "company" } } }))?;
+    let cluster = &stand.cluster;
+    let _cert_manager = start_cert_manager(cluster, HERE)?;
+    let certificate = |secret: &str| {
+        let template = "-o=go-template={{base64decode (index .data \"tls.crt\")}}";
+        wait(secret, Duration::from_secs(120), || cluster.ask(&["get", "secret", secret, "-n", HERE, template]))
+    };
+    fs::write(secrets(cluster, &platform, &[])?.join("ca/orders-issuer.crt"), certificate("company")?)?;
+    secrets(cluster, &platform, &[])?;
+    Applier::of(cluster, &platform, &[])?.ends(0, &[])?;
+    let own = format!("{OF_MTLS}-tls");
+    let items = ["tls.crt", "tls.key"].map(|key| json!({ "key": key, "path": key }));
+    let volume = json!({ "projected": { "sources": [{ "secret": { "name": OF_MTLS } }, { "secret": { "name": own, "items": items } }] } });
+    start_pod(cluster, HERE, "first", volume.clone())?;
+    produce(cluster, HERE, "first", "")?;
+    let first = certificate(&own)?;
+    let path = format!("/apis/cert-manager.io/v1/namespaces/{HERE}/certificates/{own}");
+    cluster.api.patch(&path, &json!({ "spec": { "renewBefore": "2159h59m" } }))?;
+    wait("the renewal", Duration::from_secs(180), || Ok(ensure!(certificate(&own)? != first, "it is the first one")))?;
+    start_pod(cluster, HERE, "renewed", volume)?;
+    produce(cluster, HERE, "renewed", "")?;
+    has_records(cluster, &platform, 4)
+}
+
+fn produce(cluster: &Cluster, namespace: &str, pod: &str, servers: &str) -> Result<()> {
+    cluster.ask(&["exec", "-n", namespace, pod, "--", "bash", "-ec", PRODUCE, "bash", pod, servers]).map(drop)
+}
+
+/// Starts a pod that has the volume `binding` at `/bindings/kafka`.
+fn start_pod(cluster: &Cluster, namespace: &str, name: &str, mut binding: Value) -> Result<()> {
+    binding["name"] = "binding".into();
     // No image has kcat, so the pod takes it from its node, with the C library.
     let (kcat, libraries) = (conda::kcat()?, format!("/usr/lib/{}-linux-gnu", std::env::consts::ARCH));
     let mounts = [("binding", "/bindings/kafka"), ("conda", "/conda"), ("host", "/host")];
@@ -97,15 +207,21 @@ fn application(cluster: &Cluster, name: &str) -> Result<[String; 2]> {
         "volumeMounts": mounts.map(|(name, path)| json!({ "name": name, "mountPath": path, "readOnly": true })),
     });
     let volumes = json!([
-        { "name": "binding", "secret": { "secretName": "orders-shop-binding" } },
+        binding,
         { "name": "conda", "hostPath": { "path": kcat.ancestors().nth(2) } },
         { "name": "host", "hostPath": { "path": libraries } },
     ]);
-    let spec = json!({ "containers": [container], "volumes": volumes });
+    let aliases = json!([{ "ip": ADDRESS, "hostnames": ["host.docker.internal"] }]);
+    let spec = json!({ "containers": [container], "volumes": volumes, "hostAliases": aliases, "terminationGracePeriodSeconds": 1 });
     let pod = json!({ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": name }, "spec": spec });
-    cluster.apply(&pod.to_string(), &["-n", "web"])?;
-    cluster.ask(&["wait", "--for=condition=Ready", "pod", name, "-n", "web", "--timeout=120s"])?;
-    cluster.ask(&["exec", "-n", "web", name, "--", "bash", "-ec", PRODUCE, "bash", name])?;
+    cluster.apply(&pod.to_string(), &["-n", namespace])?;
+    cluster.ask(&["wait", "--for=condition=Ready", "pod", name, "-n", namespace, "--timeout=120s"]).map(drop)
+}
+
+/// Starts a pod with the current binding, and returns the records that it has written. The laptop gets a copy of its files.
+fn application(cluster: &Cluster, name: &str) -> Result<[String; 2]> {
+    start_pod(cluster, "web", name, json!({ "secret": { "secretName": "orders-shop-binding" } }))?;
+    produce(cluster, "web", name, "")?;
     let copy = cluster.folder().join(format!("laptop-{name}"));
     fs::create_dir_all(&copy)?;
     for key in ["ca.crt", "librdkafka.properties"] {

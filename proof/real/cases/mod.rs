@@ -219,7 +219,10 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     if chosen.iter().any(|(case, _)| case.name.starts_with("gitops::") && case.name != "gitops::flux") {
         crate::real::gitops::argocd::programs()?;
     }
-    if chosen.iter().any(|(case, _)| ["gitops::flux", "strict::cert_manager"].contains(&case.name)) {
+    if chosen
+        .iter()
+        .any(|(case, _)| ["gitops::flux", "strict::cert_manager", "applications::issued"].contains(&case.name))
+    {
         build::go::build("add-ons")?;
         build::go::source_of("add-ons")?;
     }

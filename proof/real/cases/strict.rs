@@ -20,7 +20,8 @@ use crate::real::cluster::process::{Process, run, wait};
 use crate::real::platform::Platform;
 use crate::real::stand::Stand;
 
-const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case {
+/// Returns a case of the long run that has a platform of its own.
+pub const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case {
     Case { name, shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run }
 }
 
@@ -250,6 +251,16 @@ spec: { secretName: company, commonName: company, isCA: true, duration: 8760h, i
 { apiVersion: cert-manager.io/v1, kind: Issuer, metadata: { name: company }, spec: { ca: { secretName: company } } }
 ";
 
+/// Runs cert-manager, with the Issuer `company` in a namespace.
+pub fn start_cert_manager(cluster: &Cluster, namespace: &str) -> Result<Process> {
+    run(cluster.kubectl().args(["apply", "--server-side", "-f"]).arg(go::source_of("add-ons")?.join("deploy/crds")))?;
+    cluster.ask(&["wait", "--for=condition=Established", "crd", "--all", "--timeout=60s"])?;
+    let mut command = cluster.command(&go::build("add-ons")?.join("cert-manager").to_string_lossy())?;
+    let process = Process::start("cert-manager", &cluster.folder().join("logs"), &mut command)?;
+    cluster.apply(COMPANY_CA, &["-n", namespace])?;
+    Ok(process)
+}
+
 /// The real cert-manager issues the certificates of a new platform, and renews them under writes when they are due.
 fn cert_manager(stand: &mut Stand) -> Result<String> {
     const LIFETIME_SECONDS: f64 = 90.0 * 86400.0;
@@ -263,11 +274,7 @@ fn cert_manager(stand: &mut Stand) -> Result<String> {
     platform.make_namespace(&stand.cluster)?;
     stand.changed_to(platform.clone());
     let cluster = &stand.cluster;
-    run(cluster.kubectl().args(["apply", "--server-side", "-f"]).arg(go::source_of("add-ons")?.join("deploy/crds")))?;
-    cluster.ask(&["wait", "--for=condition=Established", "crd", "--all", "--timeout=60s"])?;
-    let mut command = cluster.command(&go::build("add-ons")?.join("cert-manager").to_string_lossy())?;
-    let _cert_manager = Process::start("cert-manager", &cluster.folder().join("logs"), &mut command)?;
-    cluster.apply(COMPANY_CA, &["-n", "issued"])?;
+    let _cert_manager = start_cert_manager(cluster, "issued")?;
     secrets(cluster, &platform, &[])?;
     Applier::of(cluster, &platform, &[])?.ends(0, &[])?;
 

@@ -1,7 +1,7 @@
 //! A Kubernetes cluster in one of three shapes, or the existing cluster of the current kubeconfig.
 
 pub mod api;
-mod control_plane;
+pub mod control_plane;
 pub mod dns;
 pub mod node;
 pub mod pods;

@@ -27,7 +27,7 @@ impl Certificate {
     }
 
     /// Returns the `spec` of its Certificate.
-    fn spec(&self, issuer: Value) -> Value {
+    pub(crate) fn spec(&self, issuer: Value) -> Value {
         let (ips, hosts): (Vec<&String>, Vec<&String>) =
             self.names.iter().partition(|name| name.parse::<IpAddr>().is_ok());
         let usages = [
