@@ -113,6 +113,24 @@ fn offsets_move_once(platform: &Platform) {
     sink_has("bcdbcdd");
     job(reset).ends(0, &["`all` is used", "connectors: 0 created, 0 changed"]);
     sink_has("bcdbcdd");
+
+    // A new connector continues at the offsets of a deleted one, unless these were deleted too.
+    let both = |source: &Value, sink: &Value| {
+        Manifests::of(platform, &json!({ "connectors": { "in": source, "out": sink } })).job("")
+    };
+    let (source, out) = (json!({ "config": source["config"] }), sink(platform, "out.txt"));
+    let absent = json!({ "state": "absent" });
+    both(&absent, &absent).ends(0, &["connector in: deleted"]);
+    platform.folder.write("in.txt", "a\nb\nc\nd\ne\n");
+    let retired = merged(&absent, &json!({ "offsets": { "id": "end", "delete": true } }));
+    both(&retired, &absent).ends(1, &["it does not exist"]);
+    both(&source, &out).ends(0, &[]);
+    sink_has("bcdbcdde");
+    both(&retired, &retired).ends(0, &["connector in: reset its offsets", "connector out: reset its offsets"]);
+    assert_eq!(platform.ask("/connectors"), json!([]));
+    both(&retired, &retired).ends(0, &[]);
+    both(&source, &out).ends(0, &[]);
+    sink_has("bcdbcddebcdeabcde");
 }
 
 /// A sink fails when it starts without the folder of its file.

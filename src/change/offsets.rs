@@ -12,7 +12,10 @@ pub fn risks([old, new]: [Entries; 2]) -> Vec<Risk> {
     for (key @ (_, name), (object, connector)) in &new {
         let (before, request) = (old.get(key).map(|(_, connector)| &connector["offsets"]), &connector["offsets"]);
         let Some(id) = request["id"].as_str().filter(|_| before != Some(request)) else { continue };
-        let verb = if request["set"].is_null() { "resets" } else { "sets" };
+        let (verb, effect) = match (connector["absent"] == true, request["set"].is_null()) {
+            (true, _) => ("deletes", "so that a later one of that name repeats or skips records"),
+            (false, resets) => (if resets { "resets" } else { "sets" }, "which then repeats or skips records"),
+        };
         let instead = match before {
             Some(before) if before["id"] == id => {
                 "the id is unchanged, so nothing happens if it has run: write a new id for new offsets"
@@ -24,7 +27,7 @@ pub fn risks([old, new]: [Entries; 2]) -> Vec<Risk> {
             object: Clone::clone(*object),
             rule: "changed-offsets",
             sentence: format!(
-                "unless it has run before, the request `{}` {verb} the offsets of the connector `{}`, which then repeats or skips records",
+                "unless it has run before, the request `{}` {verb} the offsets of the connector `{}`, {effect}",
                 excerpt(id),
                 excerpt(name)
             ),

@@ -28,7 +28,7 @@ pub struct Connector {
     /// Let the provisioning watcher restart it and its tasks after every failure, with pauses that grow from ten seconds to ten
     /// minutes. A connector that somebody has paused stays paused.
     pub restart_on_failure: bool,
-    /// Reset or set its offsets, once: `{ id: replay-1, reset: true }`. The Job stops the connector meanwhile.
+    /// Reset, set or delete its offsets, once: `{ id: replay-1, reset: true }`. The Job stops the connector meanwhile.
     pub offsets: Option<OffsetRequest>,
 }
 
@@ -63,7 +63,7 @@ pub enum ConnectorState {
     Paused,
     /// It waits without tasks. From Confluent Platform 7.5 on.
     Stopped,
-    /// It is deleted if it exists.
+    /// It is deleted if it exists. Its offsets stay, unless `offsets` deletes them.
     Absent,
 }
 
@@ -88,11 +88,11 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
             context.error(findings, "bad-format", &path, sentence, "use a name without control characters");
         }
         check_cluster(context, &path, connector, findings);
+        super::offsets::check(context, &path, connector, findings);
         if connector.is_absent() {
             continue;
         }
         super::mirrors::check(context, &path, connector, findings);
-        super::offsets::check(context, &path, connector, findings);
         super::classes::check(context, &path, connector, findings);
         if connector.restart_on_failure && !context.values.provisioning.watcher.enabled {
             let (path, fix) =
@@ -182,7 +182,11 @@ pub fn wanted(scope: &Scope) -> Map<String, Value> {
     let one = |connector: &Connector| {
         let server = connector.connect.as_deref().unwrap_or(MAIN);
         if connector.is_absent() {
-            return json!({ "server": server, "absent": true });
+            let mut entry = json!({ "server": server, "absent": true });
+            if let Some(request) = connector.offsets.as_ref().filter(|request| request.delete) {
+                entry["offsets"] = request.wanted();
+            }
+            return entry;
         }
         let mut config = connector.config.clone();
         config.extend(connector.config_from_secrets.iter().map(|(name, at)| (name.clone(), connector_secret(at))));

@@ -1,5 +1,7 @@
 //! Requests that change the offsets of a connector. `OffsetRequests.java` runs them.
 
+use std::collections::{BTreeMap, HashSet};
+
 use indexmap::IndexMap;
 use kube_verdict::source::Findings;
 use schemars::JsonSchema;
@@ -9,7 +11,9 @@ use serde_json::{Value, json};
 use super::Connector;
 use crate::model::resolved::Context;
 
-/// A change of a connector's offsets. Set either `reset` or `set`.
+const RULE: &str = "offset-request";
+
+/// A change of a connector's offsets. Set one of `reset`, `set` and `delete`.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct OffsetRequest {
@@ -19,6 +23,8 @@ pub struct OffsetRequest {
     pub reset: bool,
     /// New offsets, as `GET /connectors/NAME/offsets` lists them. Other partitions keep theirs.
     pub set: Vec<PartitionOffset>,
+    /// With `state: absent`: delete all offsets, and then the connector. Otherwise Connect keeps them under its name.
+    pub delete: bool,
 }
 
 /// The offset of one partition. Each source connector has fields of its own.
@@ -34,7 +40,12 @@ pub struct PartitionOffset {
 impl OffsetRequest {
     /// Returns it as the program reads it.
     pub(super) fn wanted(&self) -> Value {
-        if self.reset { json!({ "id": self.id }) } else { json!({ "id": self.id, "set": self.set }) }
+        match (self.delete, self.reset) {
+            // The id of an earlier request, which a layer of the values may still have, must not count as used.
+            (true, _) => json!({ "id": format!("delete {}", self.id) }),
+            (false, true) => json!({ "id": self.id }),
+            (false, false) => json!({ "id": self.id, "set": self.set }),
+        }
     }
 }
 
@@ -58,14 +69,23 @@ impl PartitionOffset {
 /// Reports a request that Connect would refuse, which it does only after the connector has stopped.
 pub(super) fn check(context: &Context, path: &[&str], connector: &Connector, findings: &mut Findings) {
     let Some(request) = &connector.offsets else { return };
+    if connector.is_absent() && !request.delete {
+        let sentence = "this request does not run for a connector that is deleted, and its offsets stay";
+        let fix = "remove `offsets`; to delete them too, write `offsets: { id: retire-1, delete: true }`";
+        return context.warning(findings, RULE, &[path, &["offsets"]].concat(), sentence, fix);
+    }
+    check_partitions(context, path, connector, &request.set, findings);
     let mut report = |below: &[&str], sentence: &str, fix: &str| {
-        context.error(findings, "offset-request", &[path, &["offsets"], below].concat(), sentence, fix);
+        context.error(findings, RULE, &[path, &["offsets"], below].concat(), sentence, fix);
     };
     if request.id.trim().is_empty() {
         report(&[], "without an id, a revert would run this request again", "add one, as in `id: replay-1`");
     }
-    if request.reset != request.set.is_empty() {
-        report(&[], "a request either resets offsets or sets them", "write `reset: true`, or a list in `set`");
+    if [request.reset, !request.set.is_empty(), request.delete].iter().filter(|is_set| **is_set).count() != 1 {
+        let fix = "write one of `reset: true`, a list in `set`, and `delete: true`";
+        report(&[], "a request either resets offsets, sets them or deletes them", fix);
+    } else if request.delete && !connector.is_absent() {
+        report(&["delete"], "this is for a connector that is deleted", "set `state: absent`, or write `reset: true`");
     }
     // Some sources have the property `topics` too.
     let is_sink = connector.config.get("connector.class").is_some_and(|class| class.contains("Sink"));
@@ -81,5 +101,34 @@ pub(super) fn check(context: &Context, path: &[&str], connector: &Connector, fin
                 "copy an entry of `GET /connectors/NAME/offsets`",
             );
         }
+    }
+}
+
+/// Warns of entries that Connect stores, and the connector never reads.
+fn check_partitions(
+    context: &Context,
+    path: &[&str],
+    connector: &Connector,
+    set: &[PartitionOffset],
+    findings: &mut Findings,
+) {
+    let class = connector.config.get("connector.class").map_or("", String::as_str);
+    let topics = connector.config.get("topics").filter(|topics| class.contains("Sink") && !topics.contains('$'));
+    let topics: Option<HashSet<&str>> = topics.map(|topics| topics.split(',').map(str::trim).collect());
+    let mut seen = HashSet::new();
+    for (number, entry) in set.iter().enumerate() {
+        let topic = entry.partition.get("kafka_topic").and_then(Value::as_str);
+        let fields: BTreeMap<_, _> =
+            entry.partition.iter().map(|(name, value)| (name, value.to_string().replace('"', ""))).collect();
+        let (sentence, fix) = if !seen.insert(fields) {
+            ("this partition is listed twice, and gets only one of the offsets", "remove one of them")
+        } else if topic.zip(topics.as_ref()).is_some_and(|(topic, topics)| !topics.contains(topic)) {
+            ("the connector does not read this topic", "take one of its `topics`")
+        } else if class.contains("Source") && entry.fits_sink() {
+            ("this is the offset of a sink, which a source ignores", "copy an entry of `GET /connectors/NAME/offsets`")
+        } else {
+            continue;
+        };
+        context.warning(findings, RULE, &[path, &["offsets", "set", &number.to_string()]].concat(), sentence, fix);
     }
 }

@@ -35,6 +35,8 @@ final class ConnectorsTest {
 
     private volatile String connectorState = "PAUSED";
     private volatile String taskState = "RUNNING";
+    private volatile boolean exists = true;
+    private boolean isAbsent;
     private FakeKafka kafka = new FakeKafka();
     private HttpServer server;
     private long clock;
@@ -46,6 +48,7 @@ final class ConnectorsTest {
         server.createContext("/", exchange -> {
             String verb = exchange.getRequestURI().getPath().replaceAll(".*/", "");
             if (!exchange.getRequestMethod().equals("GET")) changes.add(verb);
+            if (verb.equals("a") && exchange.getRequestMethod().equals("DELETE")) exists = false;
             if (verb.equals("stop")) connectorState = "STOPPED";
             if (verb.equals("pause")) connectorState = "PAUSED";
             Object status = Map.of(
@@ -57,7 +60,7 @@ final class ConnectorsTest {
             // Each Job has its own client. Beyond 200 idle connections, this server would close them without a word.
             exchange.getResponseHeaders().set("Connection", "close");
             exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(Json.text(all).getBytes(UTF_8));
+            exchange.getResponseBody().write(Json.text(exists ? all : Map.of()).getBytes(UTF_8));
             exchange.close();
         });
         server.start();
@@ -72,6 +75,7 @@ final class ConnectorsTest {
         Connector connector = new Connector();
         connector.server = "main";
         connector.state = "paused";
+        connector.absent = isAbsent;
         if (requestId != null) {
             connector.offsets = new Connector.OffsetRequest();
             connector.offsets.id = requestId;
@@ -79,6 +83,7 @@ final class ConnectorsTest {
         Endpoint endpoint = new Endpoint();
         endpoint.url = "http://127.0.0.1:" + server.getAddress().getPort();
         State state = new State();
+        state.settings.maxDeletions = 1;
         state.connect.put("main", endpoint);
         state.connectors.put("a", connector);
         state.state = Json.checksum(state);
@@ -140,7 +145,7 @@ final class ConnectorsTest {
     void offsetsNeverChangeAgainAfterTheConnectorHasGoneOn() throws Exception {
         for (String next : List.of("retry", "revert", "resume")) {
             int writes = 0;
-            for (; isKilledAfter(writes); writes++) {
+            for (; isKilledAfter(writes, false); writes++) {
                 if (next.equals("revert")) apply(null);
                 if (next.equals("resume")) {
                     connectorState = "PAUSED";
@@ -155,9 +160,35 @@ final class ConnectorsTest {
         }
     }
 
-    private boolean isKilledAfter(int writes) throws Exception {
-        kafka = new FakeKafka();
+    @Test
+    void aConnectorGoesOnlyAfterItsOffsetsWhereverTheJobIsKilled() throws Exception {
+        int writes = 0;
+        for (; isKilledAfter(writes, true); writes++) {
+            apply("first");
+            String history = String.join(" ", changes);
+            assertTrue(history.matches("stop( offsets)+ a"), writes + " writes: " + history);
+        }
+        assertTrue(writes > 5);
+        kafka.writesLeft = -1;
+        // A new connector of that name keeps its offsets when a revert brings the request back.
+        exists = true;
+        isAbsent = false;
         apply(null);
+        changes.clear();
+        isAbsent = true;
+        apply("first");
+        assertEquals(List.of("a"), changes);
+        Pod late = job("second");
+        assertFalse(late.finish());
+        assertTrue(late.lines.get(0).contains("it does not exist"), late.lines::toString);
+    }
+
+    private boolean isKilledAfter(int writes, boolean goes) throws Exception {
+        kafka = new FakeKafka();
+        exists = true;
+        isAbsent = false;
+        apply(null);
+        isAbsent = goes;
         changes.clear();
         kafka.writesLeft = writes;
         try {

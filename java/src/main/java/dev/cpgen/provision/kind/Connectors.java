@@ -137,6 +137,7 @@ final class Connectors implements Kind {
         Connector connector = wanted.get(name);
         String path = "/" + Server.path(name);
         if (Spec.goes(connector)) {
+            if (connector != null && connector.offsets != null && !deleteOffsets(server, name, now)) return;
             if (!now.isMissingNode()) writer.change(name, Change.delete(() -> server.change("DELETE", path, null)));
             return;
         }
@@ -187,6 +188,23 @@ final class Connectors implements Kind {
         }
         if (!movesOffsets) steer(server, name, now.path("status"), state, isRecent);
         else if (different.isEmpty()) requests.run(server, name, connector.offsets);
+    }
+
+    /** Takes the next step of the request of a connector that goes. Returns true when the connector may be deleted. */
+    private boolean deleteOffsets(Connect server, String name, JsonNode now) throws Exception {
+        Connector.OffsetRequest request = wanted.get(name).offsets;
+        if (now.isMissingNode()) {
+            if (!requests.isUsed(name, request))
+                report.refuse(
+                        name,
+                        "it does not exist, and Connect deletes only the offsets of a connector that does. First apply it"
+                                + " with `state: stopped` and without `offsets`, or remove `offsets`.");
+            return false;
+        }
+        if (!requests.isOpen(name, request, now)) return !report.hasFailed(name);
+        if (Connect.state(now.path("status")).equals("stopped")) return requests.run(server, name, request);
+        steer(server, name, now.path("status"), "stopped", false);
+        return false;
     }
 
     /**

@@ -23,7 +23,7 @@ import java.util.Set;
  *   <li>While a request is open, {@link Connectors} stops its connector, or creates it stopped.
  *   <li>The record gets the id as used, and as unfinished.
  *   <li>Connect changes the offsets, and they are read back.
- *   <li>The id is no longer unfinished. The next round gives the connector the state of the values.
+ *   <li>The id is no longer unfinished. The connector gets the state of the values, which may be `absent`.
  * </ol>
  *
  * <p>After a kill, step 3 is repeated only while the connector is still stopped, where it has the same result. The ids
@@ -82,11 +82,17 @@ final class OffsetRequests {
         return false;
     }
 
-    /** Takes steps 2 to 4 for a connector that is stopped. */
-    void run(Connect server, String name, OffsetRequest request) throws Exception {
+    boolean isUsed(String name, OffsetRequest request) {
+        return requests.get(name).managed.contains(request.id);
+    }
+
+    /** Takes steps 2 to 4 for a connector that is stopped. Returns true if the offsets have changed. */
+    boolean run(Connect server, String name, OffsetRequest request) throws Exception {
         String text = (request.set == null ? "reset" : "set") + " its offsets (request `" + request.id + "`)";
-        if (writer.change(name, new Change<>(Outcome.CHANGED, text, text, () -> send(server, name, request))))
-            report.revisit(name);
+        boolean isDone =
+                writer.change(name, new Change<>(Outcome.CHANGED, text, text, () -> send(server, name, request)));
+        if (isDone) report.revisit(name);
+        return isDone;
     }
 
     private void send(Connect server, String name, OffsetRequest request) throws IOException, InterruptedException {
