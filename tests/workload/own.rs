@@ -534,6 +534,11 @@ fn provisioning() -> Vec<Case> {
             .top(json!({ "provisioning": { "repair": true } })),
         case("moveThrottle", json!({ "moveThrottle": "7Ki" }), move |i| settings(i)["moveThrottle"] == 7168),
         case("maxDeletions", json!({ "maxDeletions": 0 }), move |i| settings(i)["maxDeletions"] == 0),
+        case("platformQuotas", json!({ "platformQuotas": { "producerByteRate": "1Gi", "consumerByteRate": "2Gi", "requestPercentage": 900, "controllerMutationRate": 800 } }), |i| {
+            let quotas = r#"{"producer_byte_rate":1073741824,"consumer_byte_rate":2147483648,"request_percentage":900,"controller_mutation_rate":800}"#;
+            i.objects.file("orders-provisioning-state-0", "state-0.json").contains(quotas)
+        })
+        .top(json!({ "security": { "mode": "strict" } })),
         case("recordTopic", json!({ "recordTopic": "own" }), move |i| settings(i)["record"]["topic"] == "own"),
         refused("foreignGrants", json!({ "foreignGrants": "forbid" }), "foreign-grant").top(json!({
             "teams": { "a": { "owns": ["a."], "users": { "a.b": { "acls": [{ "topic": "c", "operations": ["Read"] }] } } } },

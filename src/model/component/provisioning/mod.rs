@@ -11,6 +11,7 @@ mod job;
 mod kept;
 mod mirrors;
 mod offsets;
+mod own_quotas;
 mod quotas;
 mod schemas;
 mod servers;
@@ -87,6 +88,9 @@ component! {
     record_topic: Option<String> = None,
     /// What happens if a team grants access outside its prefixes.
     foreign_grants: ForeignGrants = ForeignGrants::Warn,
+    /// Quotas of the users that the platform's own servers, mirrors and Jobs log in as. They exempt these from the defaults in
+    /// `users` and `clientQuotas`. Unset: their quotas stay as they are.
+    platform_quotas: Option<Quotas> = None,
     /// The pod that applies a revert of the values, and a new password in a Secret.
     watcher: Watcher = Watcher::default(),
 }
@@ -143,6 +147,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     users::check_open(context, findings);
     groups::check(context, findings);
     quotas::check(context, findings);
+    own_quotas::check(context, findings);
     check_record(context, findings);
     check_throttle(context, &["provisioning", "moveThrottle"], &context.values.provisioning.move_throttle, findings);
     let shared = job::Shared {

@@ -47,6 +47,7 @@ impl Quotas {
 
 /// Reports quotas of client ids that Kafka would refuse or never use.
 pub fn check(context: &Context, findings: &mut Findings) {
+    check_each(context, findings);
     let everybody = context.values.users.get(ALL).filter(|user| !user.is_absent());
     let of_all_users = everybody.and_then(|user| user.quotas.as_ref()).map(Quotas::wanted).unwrap_or_default();
     for (id, quotas) in &context.values.client_quotas {
@@ -68,6 +69,59 @@ pub fn check(context: &Context, findings: &mut Findings) {
         if let Some(name) = quotas.wanted().keys().find(|name| of_all_users.contains_key(*name)) {
             let sentence = format!("Kafka never uses this `{name}`, because the default for all users comes first");
             context.warning(findings, UNUSED, &path, sentence, "move the default from `users` to `clientQuotas`");
+        }
+    }
+}
+
+/// The least that a client can work with: one batch of a producer a second, or a few requests.
+const LEAST: [(&str, &str, u64); 3] = [
+    ("producer_byte_rate", "producerByteRate", 16 << 10),
+    ("consumer_byte_rate", "consumerByteRate", 16 << 10),
+    ("request_percentage", "requestPercentage", 3),
+];
+
+/// Warns of quotas that stop their clients, or that a plugin replaces.
+fn check_each(context: &Context, findings: &mut Findings) {
+    const CALLBACK: &str = "client.quota.callback.class";
+    let values = context.values;
+    let of_users = values.all_users().filter(|(.., user)| !user.is_absent()).filter_map(|(team, name, user)| {
+        let path = team.into_iter().flat_map(|team| ["teams", team]).chain(["users", name, "quotas"]);
+        Some((path.collect::<Vec<_>>(), user.quotas.as_ref()?))
+    });
+    let of_clients = values.client_quotas.iter().map(|(id, quotas)| (vec![SECTION, id], quotas));
+    let own = values.provisioning.platform_quotas.iter().map(|quotas| (vec!["provisioning", "platformQuotas"], quotas));
+    let mut brokers = context.facts.cluster.pools.iter().filter(|pool| pool.roles.is_broker);
+    let mut has_plugin =
+        brokers.any(|pool| pool.workload.config.get(CALLBACK).is_some_and(|class| !class.trim().is_empty()));
+    for (path, quotas) in of_users.chain(of_clients).chain(own) {
+        let wanted = quotas.wanted();
+        if !wanted.is_empty() && std::mem::take(&mut has_plugin) {
+            let sentence = format!("the plugin in `{CALLBACK}` replaces Kafka's own quotas, such as these");
+            context.warning(
+                findings,
+                UNUSED,
+                &path,
+                sentence,
+                "remove the quotas or the plugin, unless the plugin reads them",
+            );
+        }
+        for (name, key, least) in LEAST {
+            let Some(limit) = wanted.get(name).and_then(Value::as_u64).filter(|limit| *limit < least) else { continue };
+            let (sentence, fix) = match name {
+                "request_percentage" => (
+                    format!("clients get {limit}% of one thread, and are throttled all the time"),
+                    "write 25 or more".to_owned(),
+                ),
+                _ if limit < 1 << 10 => (
+                    format!("clients get {limit} bytes a second, and time out"),
+                    format!("write the unit, as in `{}Mi`", limit.max(1)),
+                ),
+                _ => (
+                    format!("clients get {limit} bytes a second, which is less than one batch"),
+                    "write `100Ki` or more".to_owned(),
+                ),
+            };
+            context.warning(findings, "small-quota", &[&path[..], &[key]].concat(), sentence, fix);
         }
     }
 }

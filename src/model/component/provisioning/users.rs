@@ -4,10 +4,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::Scope;
 use super::acls::{self, ALL, Acl};
 use super::quotas::{Quotas, check_default_name};
 use super::topics::Presence;
+use super::{Scope, own_quotas};
 use crate::model::part::binding::Binding;
 use crate::model::part::listener::Listener;
 use crate::model::part::sasl::Mechanism;
@@ -15,7 +15,7 @@ use crate::model::part::secret::SecretKey;
 use crate::model::part::tls::ClientAuth;
 use crate::model::resolved::{
     ANONYMOUS, Context, Identity, NODE, Properties, SecretFiles, Tls, check_reference, check_user, has_authorizer,
-    is_subject, principal,
+    is_subject, node_rule, principal,
 };
 use crate::model::security::component_user;
 
@@ -34,7 +34,7 @@ pub struct User {
     /// of the user `*` are the default for all users.
     pub quotas: Option<Quotas>,
     /// `cpgen secrets` writes the Secret `PLATFORM-USER-binding` with all that the user's application needs (Service Binding):
-    /// `{ namespace: shop }`. It needs `authentication`.
+    /// `{ namespace: shop }`. It needs `authentication`, or a subject as the name of the user.
     pub binding: Option<Binding>,
 }
 
@@ -74,7 +74,11 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
         check_user(context, &path, name, findings);
         if name == NODE || of_components.iter().any(|(own, ..)| own == name) {
             let sentence = format!("`{name}` is a user of the platform itself");
-            context.error(findings, "user-name", &path, sentence, "give this one another name");
+            let fix = match user.quotas {
+                Some(_) => "remove it, and write its quotas into `provisioning.platformQuotas`",
+                None => "give this one another name",
+            };
+            context.error(findings, "user-name", &path, sentence, fix);
         }
         if user.is_absent() {
             continue;
@@ -161,13 +165,31 @@ fn check_identity(context: &Context, path: &[&str], name: &str, findings: &mut F
         Some(_) => !has_certificate,
         None => name.contains('=') && listener.tls.as_ref().is_some_and(|tls| tls.client_auth != ClientAuth::None),
     };
-    if own.listeners.values().any(knows) {
+    let is_for_applications =
+        |(name, _): &(&String, &Listener)| **name != own.inter_broker_listener || **name == own.client_listener;
+    let listeners = || own.listeners.iter().filter(is_for_applications).map(|(_, listener)| listener);
+    let is_mtls = |listener: &Listener| listener.authentication.is_none() && listener.needs_certificate();
+    let has_other_users = |listener: &Listener| listener.takes(Mechanism::Plain) || listener.oauth().is_some();
+    let is_known = own.listeners.values().any(knows);
+    if !name.contains('=') && listeners().any(is_mtls) && !listeners().any(has_other_users) {
+        let sentence = format!("`{}` has no password here, and is no subject of a certificate", excerpt(name));
+        let fix = format!("for mTLS, write `CN={}`", excerpt(name));
+        // Somebody else may have stored a SCRAM password.
+        return match is_known {
+            true => context.warning(findings, NO_LISTENER, path, sentence, fix + "; for SCRAM, add `authentication`"),
+            false => context.error(findings, NO_LISTENER, path, sentence, fix),
+        };
+    }
+    if is_known {
         return;
     }
     let (sentence, fix) = if has_certificate {
         ("no listener asks for certificates", "add `tls` with `clientAuth: required` to one of kafka.listeners")
     } else {
-        ("no listener asks for a name and a password", "add `authentication` to one of kafka.listeners")
+        (
+            "no listener asks for a name and a password",
+            "add `authentication: { scramSha512: {} }` to one of kafka.listeners",
+        )
     };
     let sentence = format!("`{}` cannot authenticate, because {sentence}", excerpt(name));
     context.error(findings, NO_LISTENER, path, sentence, fix);
@@ -197,7 +219,9 @@ fn component_logins(context: &Context) -> Vec<(String, Mechanism, SecretKey)> {
 
 /// True if the Job has to do something about users.
 pub fn is_any(context: &Context, scope: &Scope) -> bool {
-    scope.users.is_some() || scope.team.is_none() && components(context).next().is_some()
+    scope.users.is_some()
+        || scope.team.is_none()
+            && (components(context).next().is_some() || context.values.provisioning.platform_quotas.is_some())
 }
 
 /// Returns the users as the program reads them. `secrets` gets the files that it needs for them. Each Job knows the users of
@@ -215,26 +239,44 @@ pub fn wanted(context: &Context, scope: &Scope, secrets: &mut SecretFiles) -> Ma
             json!({ "mechanism": mechanism.name(), "name": name, "passwordFile": secrets.add(&at), "isJaas": true });
         all.insert(principal(&name), json!({ "scram": scram }));
     }
+    let kafka = &context.values.kafka;
     for identity in components(context) {
-        let (file, at) = match identity {
-            Identity::Login(at) => ("jaasFile", at),
-            Identity::Certificate(at) => ("certificateFile", at),
-        };
-        let name = format!("in Secret {}, key {}", at.secret, at.key);
-        let mut source = json!({ file: secrets.add(at) });
-        if let (Identity::Certificate(_), Some(rules)) = (identity, mapping_rules(context)) {
-            source["mappingRules"] = rules.as_str().into();
-        }
+        let (name, source) = unnamed(context, identity, &kafka.client_listener, secrets);
         all.insert(name, json!({ "principalFrom": source, "acls": rights() }));
+    }
+    if let Some(quotas) = context.values.provisioning.platform_quotas.as_ref().filter(|_| scope.team.is_none()) {
+        let of_servers =
+            context.facts.identities.iter().flatten().map(|identity| (identity.clone(), &kafka.client_listener));
+        let of_jobs = own_quotas::identity(context.facts.brokers.as_ref())
+            .map(|identity| (identity, &kafka.inter_broker_listener));
+        for (identity, listener) in of_servers.chain(of_jobs) {
+            let (name, source) = unnamed(context, &identity, listener, secrets);
+            all.entry(name).or_insert_with(|| json!({ "principalFrom": source }))["quotas"] = quotas.wanted().into();
+        }
     }
     all
 }
 
-/// Returns the rules by which brokers turn the subject of a certificate into a name, on the listener of the components.
-fn mapping_rules<'a>(context: &'a Context) -> Option<&'a String> {
+/// Returns the entry's name for a user whose own name is in a Secret, and how the program finds that one.
+fn unnamed(context: &Context, identity: &Identity, listener: &str, secrets: &mut SecretFiles) -> (String, Value) {
+    let (file, at) = match identity {
+        Identity::Login(at) => ("jaasFile", at),
+        Identity::Certificate(at) => ("certificateFile", at),
+    };
+    let mut source = json!({ file: secrets.add(at) });
+    if let (Identity::Certificate(_), Some(rules)) = (identity, mapping_rules(context, listener)) {
+        source["mappingRules"] = rules.into();
+    }
+    (format!("in Secret {}, key {}", at.secret, at.key), source)
+}
+
+/// Returns the rules by which brokers turn the subject of a certificate into a name on a listener.
+fn mapping_rules(context: &Context, listener: &str) -> Option<String> {
     let kafka = &context.values.kafka;
-    let rules = |prefix: &str| kafka.config.get(&format!("{prefix}ssl.principal.mapping.rules"));
-    rules(&format!("listener.name.{}.", kafka.client_listener.to_lowercase())).or_else(|| rules(""))
+    let rules = |prefix: &str| kafka.config.get(&format!("{prefix}ssl.principal.mapping.rules")).cloned();
+    let tls = kafka.listeners.get(listener).and_then(|listener| listener.tls.as_ref());
+    let of_nodes = || tls.filter(|tls| !tls.node_subject.is_empty()).map(|tls| node_rule(&tls.node_subject));
+    rules(&format!("listener.name.{}.", listener.to_lowercase())).or_else(of_nodes).or_else(|| rules(""))
 }
 
 fn one(name: &str, user: &User, secrets: &mut SecretFiles) -> Value {

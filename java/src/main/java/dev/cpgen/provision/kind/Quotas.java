@@ -9,11 +9,13 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
@@ -25,9 +27,13 @@ import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 final class Quotas {
     private final Admin admin;
     private final Map<String, User> wanted;
+    /** Returns the principal of an entry. */
+    private final UnaryOperator<String> principalOf;
+
     private final Writer writer;
 
-    Quotas(Admin admin, Map<String, User> wanted, Writer writer) {
+    Quotas(Admin admin, Map<String, User> wanted, UnaryOperator<String> principalOf, Writer writer) {
+        this.principalOf = principalOf;
         this.admin = admin;
         this.wanted = wanted;
         this.writer = writer;
@@ -44,13 +50,17 @@ final class Quotas {
         return users;
     }
 
-    void reconcile(Set<String> principals) throws Exception {
+    void reconcile(Set<String> names) throws Exception {
         Map<String, Map<ClientQuotaEntity, Map<String, Double>>> existing = null;
         Map<String, Change<List<ClientQuotaAlteration>>> changes = new TreeMap<>();
-        for (String principal : principals) {
-            boolean isAbsent = Spec.goes(wanted.get(principal));
-            Map<String, Double> quotas = isAbsent ? Map.of() : wanted.get(principal).quotas;
-            if (quotas == null) continue;
+        Set<String> seen = new HashSet<>();
+        for (String name : names) {
+            boolean isAbsent = Spec.goes(wanted.get(name));
+            Map<String, Double> quotas = isAbsent ? Map.of() : wanted.get(name).quotas;
+            String principal = principalOf.apply(name);
+            // Several of the platform's clients may be one user. If the values list that user, its own quotas count.
+            User listed = name.equals(principal) ? null : wanted.get(principal);
+            if (quotas == null || (listed != null && listed.quotas != null) || !seen.add(principal)) continue;
             if (existing == null) existing = existing();
             Map<ClientQuotaEntity, Map<String, Double>> now = existing.getOrDefault(principal, Map.of());
             List<ClientQuotaAlteration> parts = new ArrayList<>();
@@ -65,7 +75,7 @@ final class Quotas {
             }
             if (parts.isEmpty()) continue;
             Outcome outcome = isAbsent ? Outcome.DELETED : Outcome.CHANGED;
-            changes.put(principal, new Change<>(outcome, "quotas: " + text, "change quotas: " + text, parts));
+            changes.put(name, new Change<>(outcome, "quotas: " + text, "change quotas: " + text, parts));
         }
         alter(admin, writer, changes);
     }

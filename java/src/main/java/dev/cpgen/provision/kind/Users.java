@@ -48,7 +48,7 @@ final class Users implements Kind {
         passwords = new Passwords(
                 admin, new Logins(client, settings.logins), wanted, writer, report, ledger.shared("passwords"));
         acls = new Acls(admin, state, this::id, writer, report, ledger);
-        quotas = new Quotas(admin, wanted, writer);
+        quotas = new Quotas(admin, wanted, this::id, writer);
     }
 
     /** Returns the entries that a scope applies. Those of the components are the platform's. */
