@@ -56,6 +56,42 @@ fn named<'a>(run: &'a Run, own: &str) -> BTreeSet<&'a str> {
     names.filter(|name| *name == own || !ADVICE.contains(name)).collect()
 }
 
+/// Rules whose help describes the correction, and cannot quote it.
+const DESCRIBED: &str = "autoscaling-range bad-key bad-merge circular-reference cluster-name empty-platform interactive-queries \
+    json-syntax large-entry listener-name lost-pvc mirror-pattern nested-clusters no-values node-port-range not-a-map not-in-place \
+    nothing-to-import oauth-listener other-chart out-of-range own-variable same-directory second-document set-syntax subject-name \
+    syntax template too-deep too-many-values topic-name unchecked-schema ungated-pools unknown-alias unused-quota";
+
+/// Says if the correction of an example brings a finding, even [`ADVICE`], or does not do what the help says: it writes a word of
+/// the help, or only removes where the help says so.
+fn strays_from_help(rule: &Rule, bad: &Run, good: &Run) -> Option<String> {
+    let is_named = |run: &Run, name: &str| run.stderr.contains(&format!("[{name}]"));
+    // An error ends the run before most advice.
+    let is_new = |name: &&str| is_named(good, name) && !is_named(bad, name) && bad.code == 0;
+    if let Some(name) = ADVICE.into_iter().find(is_new) {
+        return Some(format!("{}: the correction brings {name}", rule.name));
+    }
+    let (_, own) = bad.stderr.split_once(&format!("[{}]", rule.name))?;
+    let help = own.lines().find_map(|line| line.strip_prefix("help: "))?;
+    let words = |text: &str| -> Vec<String> {
+        text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+    };
+    let without = |all: &str, other: &str| {
+        let mut left = words(all);
+        words(other).iter().for_each(|word| _ = left.iter().position(|one| one == word).map(|at| left.remove(at)));
+        left
+    };
+    let (added, removed) = (without(&rule.good(), &rule.bad()), without(&rule.bad(), &rule.good()));
+    let changed_lines: String = rule.good().lines().filter(|line| !rule.bad().contains(line)).collect();
+    let follows = words(help).iter().any(|word| {
+        added.contains(word)
+            || word.len() > 3 && words(&changed_lines).contains(word)
+            || !removed.is_empty() && ["remove", "keep"].contains(&&**word)
+    });
+    let is_described = DESCRIBED.split_whitespace().any(|name| name == rule.name);
+    (follows == is_described).then(|| format!("{}: the correction `{changed_lines}` and the help `{help}`", rule.name))
+}
+
 #[test]
 fn examples_break_their_own_rule_only() {
     let (of_kafka, of_kube) = (kafka_verdict::rules::rules(), kube_verdict::rules::rules());
@@ -80,6 +116,7 @@ fn examples_break_their_own_rule_only() {
         if good.code != 0 || !named(&good, rule.name).is_empty() {
             wrong.push(format!("{}: the good example gives {} {}{}", rule.name, good.code, good.stdout, good.stderr));
         }
+        wrong.extend(strays_from_help(&rule, &bad, &good));
         let risks = bad.stdout.split_once("at risk:\n").and_then(|(_, rest)| rest.split("\n\n").next());
         writeln!(messages, "{}{}", bad.stderr, risks.unwrap_or_default()).expect("a String takes all text");
     }

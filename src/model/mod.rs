@@ -2,8 +2,10 @@
 //! on, user input cannot cause errors).
 
 pub(crate) mod binding;
+mod claims;
 pub mod component;
 mod converters;
+mod exposure;
 pub(crate) mod external;
 mod gitops;
 pub mod mirror;
@@ -31,5 +33,6 @@ pub use wiring::cluster_id;
 
 pub use crate::moved::in_model::*;
 
+pub(crate) use claims::name_claims;
 pub(crate) use gitops::{RUNNER, ResolvedRunner};
 pub(crate) use platform::resolve_planned;

@@ -19,7 +19,7 @@ use super::section::*;
 use super::security::{self, Certificate};
 use super::task::{Planned, Task};
 use super::values::Values;
-use super::{external, mirror, monitoring, surroundings, wiring};
+use super::{exposure, external, mirror, monitoring, surroundings, wiring};
 use crate::values::Tree;
 
 /// A resolved platform. From here on, the values cannot cause errors.
@@ -155,6 +155,9 @@ pub(crate) fn resolve_planned(
     instances.extend(job);
     let scale_guard = operations::guard(&context, &mut instances, findings);
     external::check_logins(&context, &instances, findings);
+    if !findings.has_errors() {
+        exposure::check_addresses(&context, &instances, findings);
+    }
     surroundings::check(&context, findings);
     surroundings::join_mesh(&context, &mut instances);
     // A plan can rebalance an external Kafka, and needs nothing else for it.
@@ -167,7 +170,7 @@ pub(crate) fn resolve_planned(
     }
     let monitoring = monitoring::resolve(&context, &instances, findings);
     let certificates = security::certificates(&context, &instances, findings);
-    let bindings = binding::resolve(&context, &instances, findings);
+    let bindings = binding::resolve(&context, &instances, &certificates, findings);
     let runner = gitops::resolve(&context, findings);
     if findings.has_errors() {
         accept(findings);

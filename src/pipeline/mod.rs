@@ -94,7 +94,10 @@ pub(crate) fn platform<E: From<Findings>>(
     findings: &mut Findings,
 ) -> Result<Platform, E> {
     let values = read::<Values>(tree, &FORMATS, findings);
-    let mut values = values.filter(|_| !findings.has_errors()).ok_or_else(|| take(findings))?;
+    let mut values = match values {
+        Some(values) if !findings.has_errors() => values,
+        values => return Err(crate::model::name_claims(values.as_ref(), tree, take(findings)).into()),
+    };
     load(&mut values, findings)?;
     if findings.has_errors() {
         return Err(take(findings).into());

@@ -100,7 +100,7 @@ const FILE_STREAM: (u32, u32) = (7, 2);
 const DERIVED: &[(&str, &str)] = &[
     ("bootstrap.servers", "kafka or external.kafka.bootstrap"),
     ("group.id", "groupId"),
-    ("listeners", "nothing: it listens on 8083"),
+    ("listeners", "nothing: it listens on 8083, with HTTPS if `tls` is set"),
     ("rest.port", "nothing: it listens on 8083"),
     ("rest.advertised.host.name", "nothing: it is the pod's address"),
     ("rest.advertised.port", "nothing: it is 8083"),

@@ -63,7 +63,7 @@ const PORT: u32 = 8082;
 
 const DERIVED: &[(&str, &str)] = &[
     ("bootstrap.servers", "kafka or external.kafka.bootstrap"),
-    ("listeners", "nothing: it listens on 8082"),
+    ("listeners", "nothing: it listens on 8082, with HTTPS if `tls` is set"),
     ("host.name", "nothing: it is the pod's address"),
     ("id", "nothing: it is the pod's name"),
     ("schema.registry.url", "schemaRegistry or external.schemaRegistry.url"),
@@ -101,6 +101,21 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         };
         let fix = "set `replicas: 1`; or make sessions stick to a pod, and set `advertised.listeners` in `config`";
         context.warning(findings, "exposed-consumers", &[COMPONENT.key, key], sentence, fix);
+    }
+    let trusts_pem = context
+        .facts
+        .kafka
+        .as_ref()
+        .and_then(|kafka| kafka.security.tls.as_ref())
+        .is_some_and(|tls| tls.trust.is_some());
+    if own.enabled
+        && trusts_pem
+        && http.truststore_password(&workload).is_some()
+        && !workload.sets("client.ssl.truststore.type")
+    {
+        let sentence = "its clients for Kafka get this password too, and refuse it beside their CA in PEM";
+        let fix = "remove `password`, and put `tls.crt`, `tls.key` and `ca.crt` into the Secret";
+        context.warning(findings, "clashing-properties", &[COMPONENT.key, "tls", "password"], sentence, fix);
     }
     let server = RestServer {
         component: &COMPONENT,

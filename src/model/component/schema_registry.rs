@@ -64,7 +64,7 @@ const GROUP: &str = "schema.registry.group.id";
 const TOPIC: &str = "kafkastore.topic";
 
 const DERIVED: &[(&str, &str)] = &[
-    ("listeners", "nothing: it listens on 8081"),
+    ("listeners", "nothing: it listens on 8081, with HTTPS if `tls` is set"),
     ("host.name", "nothing: it is the pod's address"),
     ("kafkastore.bootstrap.servers", "kafka or external.kafka.bootstrap"),
     ("kafkastore.connection.url", "kafka or external.kafka.bootstrap"),

@@ -5,7 +5,7 @@ use kube_verdict::source::{Finding, Findings, excerpt};
 
 use super::connectors::{FIXED, MARK, connector_names};
 use super::copies::{ADMIN_CLASS, relaxed, takes_overrides};
-use super::names::{Names, problem};
+use super::names::{Names, meant, problem};
 use super::{Mirror, MirrorState, check_clients};
 use crate::model::component::kafka;
 use crate::model::external::check_kafka;
@@ -115,16 +115,48 @@ fn check_expressions(context: &Context, name: &str, mirror: &Mirror, findings: &
     ];
     for (key, list) in lists {
         for (number, expression) in list.iter().enumerate() {
-            let Some(problem) = problem(expression) else { continue };
+            let Some(problem) = problem(expression) else {
+                check_meaning(context, &["mirrors", name, key, &number.to_string()], expression, findings);
+                continue;
+            };
             let sentence = format!("`{}` cannot select names: {problem}", excerpt(expression));
             let fix = "write one name or regular expression in each item: `[orders, 'shop[.].*']`";
             context.error(findings, "mirror-pattern", &["mirrors", name, key, &number.to_string()], sentence, fix);
         }
     }
+    let is_copied = Names::of_topics(context.values, mirror).matcher();
+    let is_name = |text: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c));
+    let is_readable = topics.iter().chain(excluded_topics).all(|one| problem(one).is_none());
+    for (number, topic) in
+        topics.iter().enumerate().filter(|(_, topic)| is_readable && is_name(topic) && !is_copied(topic))
+    {
+        let sentence = format!("`{}` is never copied, because it is internal or excluded", excerpt(topic));
+        let path = ["mirrors", name, "topics", &number.to_string()];
+        context.warning(findings, "mirror-pattern", &path, sentence, "remove it here, or from `excludedTopics`");
+    }
     if topics.is_empty() {
         let fix = "name them, or remove the key to copy all";
         context.error(findings, "mirror-pattern", &["mirrors", name, "topics"], "the mirror has no topics", fix);
     }
+}
+
+/// Warns of a valid expression that selects other names than it seems to.
+fn check_meaning(context: &Context, path: &[&str], expression: &str, findings: &mut Findings) {
+    let is_edge = |edge: &str| !expression.contains(['*', '+', '?', '[', '(', '|', '$']) && expression.ends_with(edge);
+    let (why, fix) = match meant(expression) {
+        Some(meant) => ("`*` repeats the character before it", format!("write `{}`", excerpt(&meant))),
+        None if expression.starts_with('!') => {
+            ("`!` excludes nothing", "list it in `excludedTopics` or `excludedGroups`".to_owned())
+        }
+        None if expression.starts_with('/') && expression.ends_with('/') => {
+            ("the slashes belong to the name", "remove them".to_owned())
+        }
+        None if ["-", ".", "_"].into_iter().any(is_edge) || expression.starts_with('^') && is_edge("") => {
+            ("it must match the whole name", format!("write `{}.*`", excerpt(expression)))
+        }
+        None => return,
+    };
+    context.warning(findings, "mirror-pattern", path, format!("in `{}`, {why}", excerpt(expression)), fix);
 }
 
 fn check_config(context: &Context, name: &str, mirror: &Mirror, findings: &mut Findings) {
@@ -162,6 +194,13 @@ fn check_copies(context: &Context, name: &str, mirror: &Mirror, findings: &mut F
         let fix = "take retention out of this list; for another one, list the copy in `topics`, with `syncTopicConfigs: false`";
         context.warning(findings, "mirror-client", &["mirrors", name, "config", EXCLUDE], sentence, fix);
     }
+    for property in ["producer.override.max.request.size", "producer.override.buffer.memory"] {
+        if is_small(mirror.config.get(property)) {
+            let sentence = "the mirror stops at the first larger record, which its source takes by default";
+            let fix = "remove it: cpgen sets it far above the limit of topics";
+            context.warning(findings, "mirror-client", &["mirrors", name, "config", property], sentence, fix);
+        }
+    }
     let Some(workers) = mirror.workers(context.values).map(|workers| &workers.config) else { return };
     let has_own = |key: &str| {
         workers.contains_key(&format!("producer.{key}"))
@@ -174,7 +213,12 @@ fn check_copies(context: &Context, name: &str, mirror: &Mirror, findings: &mut F
     }
 }
 
-/// Warns of the declared properties of a copy that change or refuse timestamps. A limit on size fits the source's records.
+/// True for a limit below the size of records that Kafka takes by default.
+fn is_small(limit: Option<&String>) -> bool {
+    limit.and_then(|limit| limit.trim().parse::<u64>().ok()).is_some_and(|limit| limit < 1_000_000)
+}
+
+/// Warns of the declared properties of a copy that change or refuse records.
 fn check_limits(
     context: &Context,
     path: &[&str],
@@ -182,6 +226,12 @@ fn check_limits(
     relaxed: &[(&str, &str)],
     findings: &mut Findings,
 ) {
+    const SIZE: &str = "max.message.bytes";
+    if is_small(config.get(SIZE)) {
+        let sentence = format!("with this `{SIZE}`, the mirror stops at the first larger record of its source");
+        let fix = "remove it while the mirror runs: a failover sets the value of the source";
+        context.warning(findings, "strict-copy", &[path, &["config", SIZE]].concat(), sentence, fix);
+    }
     for (property, open) in relaxed.iter().filter(|(property, _)| property.starts_with("message.timestamp.")) {
         if config.get(*property).is_some_and(|value| value.trim() != *open) {
             let sentence = format!("with `{property}`, this copy replaces or refuses the timestamps of its source");

@@ -93,3 +93,11 @@ pub(super) fn problem(expression: &str) -> Option<&'static str> {
         () => None,
     }
 }
+
+/// Returns what somebody means who writes an expression like a pattern for files: `orders.*` for `orders*`.
+pub(super) fn meant(expression: &str) -> Option<String> {
+    let is_plain = expression.chars().all(|c| c.is_ascii_alphanumeric() || "._-*".contains(c));
+    let spelled = expression.replace("\\.*", "\\..*").replace("[.]*", "[.].*");
+    Some(if is_plain { expression.replace(".*", "*").replace('*', ".*") } else { spelled })
+        .filter(|meant| meant != expression)
+}

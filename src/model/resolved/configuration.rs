@@ -1,15 +1,15 @@
 use std::collections::HashSet;
 
 use indexmap::IndexMap;
-use kafka_verdict::properties::{of_variable, prefix};
-use kafka_verdict::property::{Mistake, Server, Version, find, judge, judge_name};
-use kube_verdict::source::{Findings, Severity};
+use kafka_verdict::property::{Mistake, Server, Version, judge, judge_name};
+use kube_verdict::source::Findings;
 
 use super::{Context, InstancePlan};
 use crate::model::part::version::PlatformVersion;
 
 /// Reports properties in `config` and `configFromSecrets` that the server would refuse or ignore.
 pub fn check(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
+    super::variables::check(context, plan, findings);
     let Some(server) = plan.component.server else { return };
     let version = context.version(&plan.workload.version);
     check_config(context, server, &version, &plan.section, &plan.workload.config, findings);
@@ -17,27 +17,6 @@ pub fn check(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
         let mistake = judge_name(mode(context, server, &plan.section), of_kafka(&version), name);
         report(context, &[&plan.section[..], &["configFromSecrets", name]].concat(), mistake, findings);
     }
-    for name in plan.workload.env.keys() {
-        let mistake = variable(server, of_kafka(&version), name);
-        report(context, &[&plan.section[..], &["env", name]].concat(), mistake, findings);
-    }
-}
-
-/// Finds variables that Confluent's images turn into properties. Here, the server reads a file instead.
-fn variable(server: Server, version: Version, name: &str) -> Option<Mistake> {
-    let prefix = match server {
-        Server::Broker => prefix::KAFKA,
-        Server::Connect => prefix::CONNECT,
-        Server::SchemaRegistry => prefix::SCHEMA_REGISTRY,
-        Server::RestProxy => prefix::REST_PROXY,
-        Server::Ksql => prefix::KSQL,
-        _ => return None,
-    };
-    let property = of_variable(name.strip_prefix(prefix)?);
-    find(server, version, &property)?;
-    let sentence = format!("`{name}` has no effect, because cpgen gives the server a file with properties");
-    let fix = format!("write `{property}` into `config`");
-    Some(Mistake { rule: "image-settings", severity: Severity::Warning, sentence, fix, is_secret: false })
 }
 
 /// Reports properties in the `config` of a section that `server` would refuse or ignore.

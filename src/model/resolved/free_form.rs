@@ -98,4 +98,34 @@ pub fn check_reference(
     };
     check(of, dns_subdomain(of.1).is_empty(), "the name of an object in the same namespace");
     keys.iter().for_each(|key| check(*key, config_key(key.1).is_empty(), "one of its keys"));
+    let last = path.last().copied().unwrap_or_default();
+    // The connectors of a mirror are not in the values, and would repeat the finding about its source.
+    let is_pem =
+        last == "ca" || PEM_PROPERTIES.iter().any(|end| last.ends_with(end)) && context.tree.get(path).is_some();
+    for (field, key) in keys.iter().filter(|(field, _)| is_pem || *field == "ca") {
+        check_pem(context, &[path, &[field]].concat(), key, findings);
+    }
+}
+
+/// Ends of the properties whose values are PEM.
+const PEM_PROPERTIES: [&str; 3] = ["ssl.keystore.key", "ssl.keystore.certificate.chain", "ssl.truststore.certificates"];
+
+/// Warns if the key of a Secret is read as PEM, and its name says otherwise.
+pub(crate) fn check_pem(context: &Context, path: &[&str], key: &str, findings: &mut Findings) {
+    let (shown, ending) = (excerpt(key), key.rsplit(['.', '-', '_']).next().unwrap_or_default().to_lowercase());
+    let is_private = path.iter().any(|step| step.ends_with("keystore.key"));
+    let command = match ending.as_str() {
+        "jks" | "jceks" | "keystore" | "truststore" | "cacerts" if is_private => format!(
+            "keytool -importkeystore -srckeystore {shown} -destkeystore a.p12 && openssl pkcs12 -nodes -nocerts -in a.p12"
+        ),
+        "p12" | "pfx" | "pkcs12" if is_private => format!("openssl pkcs12 -nodes -nocerts -in {shown}"),
+        "jks" | "jceks" | "keystore" | "truststore" | "cacerts" => format!("keytool -list -rfc -keystore {shown}"),
+        "p12" | "pfx" | "pkcs12" => format!("openssl pkcs12 -nokeys -in {shown}"),
+        "der" => format!("openssl {} -inform der -in {shown}", if is_private { "pkey" } else { "x509" }),
+        _ => return,
+    };
+    let name = if is_private { "tls.key" } else { "ca.crt" };
+    let sentence = format!("this key is read as PEM, and the name `{shown}` says that it is not");
+    let fix = format!("put what `{command}` prints into a key such as `{name}`, and name that");
+    context.warning(findings, "not-pem", path, sentence, fix);
 }

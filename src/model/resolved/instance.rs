@@ -8,6 +8,7 @@ use serde_json::{Map, Value, json};
 use super::pod::{self, Handler, Java, METRICS, NamedPort};
 use super::volumes::{Claim, Volumes};
 use super::{Component, Context, Endpoint, Files, License, TemplateObject, naming, placement, service};
+use crate::model::part::expose::Expose;
 use crate::model::part::image::Image;
 use crate::model::part::logging::LogFormat;
 use crate::model::part::secret::SecretKey;
@@ -92,6 +93,9 @@ pub struct Instance {
     /// The Secret with the PEM certificate of its HTTP interface.
     #[serde(skip)]
     pub(crate) https_secret: Option<String>,
+    /// The section of its HTTP interface, and how that is exposed.
+    #[serde(skip)]
+    pub(crate) http_exposure: Option<(Vec<String>, Expose)>,
     /// True if its Services may lead to pods of another program, whose ports have other names.
     #[serde(skip)]
     pub(crate) is_taken_over: bool,
@@ -177,6 +181,7 @@ impl Instance {
             needs_tls_agent: false,
             makes_key_stores: false,
             https_secret: None,
+            http_exposure: None,
             is_taken_over: context.keeps_chart() || naming::kept(context.values, plan.component, None).is_some(),
             pod_management: PodManagement::default(),
             // The field is immutable up to Kubernetes 1.32, and the old chart had the API server's default of 10.

@@ -31,6 +31,7 @@ mod startup;
 mod telemetry;
 mod token_urls;
 mod topics;
+pub(crate) mod variables;
 mod volumes;
 
 pub use crate::passwords::holds_secret;
@@ -56,7 +57,7 @@ pub(crate) use endpoint::{bootstrap_servers, host_in};
 pub use facts::{CONTROLLER_LISTENER, Controllers, Ensemble, Facts, Kafka, MIGRATION, Peers};
 pub use files::Files;
 pub use free_form::check_reference;
-pub(crate) use free_form::move_to_secret;
+pub(crate) use free_form::{check_pem, move_to_secret};
 pub(crate) use http::reloads_users;
 pub use http::{HttpSecurity, HttpServer, jetty_login};
 pub use instance::{Instance, InstancePlan, unless_set};

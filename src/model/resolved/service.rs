@@ -48,6 +48,7 @@ pub fn expose(
         return context.error(findings, "two-exposures", &path, "this component is exposed in more than one way", fix);
     }
     instance.exposed.extend((!ways.is_empty()).then_some(inner.port));
+    instance.http_exposure = Some((section.iter().map(|key| (*key).to_owned()).collect(), settings.clone()));
     if let Some(ingress) = &settings.ingress {
         return add_ingress(instance, ingress, &inner);
     }

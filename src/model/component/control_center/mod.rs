@@ -56,7 +56,7 @@ const DERIVED: &[(&str, &str)] = &[
     ("bootstrap.servers", "kafka or external.kafka.bootstrap"),
     ("zookeeper.connect", "zookeeper or external.zookeeper.connect"),
     ("confluent.controlcenter.data.dir", "controlCenter.storage.data"),
-    ("confluent.controlcenter.rest.listeners", "nothing: it listens on 9021"),
+    ("confluent.controlcenter.rest.listeners", "nothing: it listens on 9021, with HTTPS if `tls` is set"),
     ("confluent.controlcenter.schema.registry.url", "schemaRegistry or external.schemaRegistry.url"),
     ("confluent.controlcenter.connect.*", "connect or external.connect.url"),
     ("confluent.controlcenter.ksql.*", "ksql or external.ksql.url"),

@@ -5,7 +5,7 @@ use kafka_verdict::property::Server;
 use kube_verdict::source::Findings;
 use serde_json::Value;
 
-use crate::model::resolved::{Context, Files, Instance, InstancePlan, Kafka, brokers_needed, env};
+use crate::model::resolved::{Context, Files, Instance, InstancePlan, Kafka, brokers_needed, check_pem, env};
 
 /// The default of Schema Registry's `kafkastore.topic`.
 pub const SCHEMAS_TOPIC: &str = "_schemas";
@@ -42,6 +42,18 @@ pub fn add_client_files(
         .file("functions.sh", "part/functions.sh")
         .text(plan.java.log4j_file(), plan.java.log4j(&plan.workload.logging));
     kafka.security.of(plan.component.name).equip(plan.component.client_prefixes, instance);
+    for prefix in plan
+        .component
+        .client_prefixes
+        .iter()
+        .filter(|_| kafka.security.tls.as_ref().is_some_and(|tls| tls.trust.is_some()))
+    {
+        let property = format!("{prefix}ssl.truststore.location");
+        let own = plan.workload.config_from_secrets.get(&property);
+        if let Some(at) = own.filter(|_| !plan.workload.sets(&format!("{prefix}ssl.truststore.type"))) {
+            check_pem(context, &[&plan.section[..], &["configFromSecrets", &property]].concat(), &at.key, findings);
+        }
+    }
     // Its own interface, or one that it calls.
     instance.makes_key_stores = context.facts.has_pem_interface;
     live.addresses("brokers", &kafka.hosts);

@@ -4,6 +4,7 @@ use kube_verdict::source::Findings;
 
 use super::listener::mechanism_of_components;
 use super::oauth;
+use crate::model::exposure::Reach;
 use crate::model::part::listener::Listener;
 use crate::model::part::sasl::{Logins, Mechanism};
 use crate::model::part::tls::{ClientAuth, ListenerTls};
@@ -96,6 +97,22 @@ impl CheckedListener<'_> {
         })
     }
 
+    /// True if it refuses clients without a certificate of the user's own CA.
+    fn knows_certificates(&self, listener: &Listener) -> bool {
+        const ASKS: &str = "ssl.client.auth";
+        let Some(tls) = &listener.tls else { return false };
+        let config = &self.context.values.kafka.config;
+        let is_required = match config.get(&format!("listener.name.{}.{ASKS}", self.name)) {
+            None if tls.client_auth != ClientAuth::None => listener.needs_certificate(),
+            own => own.or(config.get(ASKS)).is_some_and(|value| value.trim().eq_ignore_ascii_case("required")),
+        };
+        // Everybody gets a certificate from the CAs that Java trusts.
+        is_required
+            && (tls.secret.is_empty()
+                || !tls.ca.is_empty()
+                || self.is_said(&["ssl.truststore.location", "ssl.truststore.certificates"]))
+    }
+
     /// Warns if clients outside the cluster need no login, or send their data as text.
     fn outside(&self, listener: &Listener, findings: &mut Findings) {
         if listener.has_tls_in_front()
@@ -106,33 +123,35 @@ impl CheckedListener<'_> {
             self.error("terminated-tls", &["expose", "loadBalancer", "terminatesTls"], sentence, fix, findings);
         }
         let balancer = listener.expose.load_balancer.as_ref();
-        if listener.expose.ways().is_empty()
-            || listener.is_forwarded()
-            || balancer.is_some_and(|balancer| !balancer.source_ranges.is_empty())
-        {
+        if listener.expose.ways().is_empty() || listener.is_forwarded() {
             return;
         }
-        let needs_certificate = listener.tls.as_ref().is_some_and(|tls| tls.client_auth == ClientAuth::Required)
-            || self.is_said(&["ssl.client.auth"]);
-        let has_tls = listener.tls.is_some() || listener.has_tls_in_front();
-        let (sentence, fix) = match (has_tls, &listener.authentication) {
-            (false, None) => (
-                "everybody outside the cluster can use this listener: it has no TLS and no authentication",
-                "add `tls` and `authentication`",
-            ),
-            (true, None) if !needs_certificate => (
-                "everybody outside the cluster can use this listener: it has no authentication",
-                "add `authentication`, or `clientAuth: required` to `tls`",
-            ),
-            // `plain-in-the-clear` says more about PLAIN.
-            (false, Some(login)) if login.plain.is_none() => {
-                let fix = match balancer {
-                    Some(_) => "add `tls`, or `terminatesTls: true` to `loadBalancer` if TLS ends there",
-                    None => "add `tls`",
-                };
-                ("clients outside the cluster send their data unencrypted", fix)
+        let reach = Reach::of(balancer.iter().flat_map(|balancer| &balancer.source_ranges).map(String::as_str));
+        let is_open =
+            reach == Reach::Everybody && listener.authentication.is_none() && !self.knows_certificates(listener);
+        // `plain-in-the-clear` says more about PLAIN.
+        let is_text = reach != Reach::Private
+            && listener.tls.is_none()
+            && !listener.has_tls_in_front()
+            && !listener.takes(Mechanism::Plain);
+        let login = match (self.used.is_between_nodes, self.used.serves_components) {
+            (true, _) => "`authentication: { plain: { secret: NAME } }`",
+            (false, true) => "`authentication: { scramSha512: { secret: NAME } }`",
+            (false, false) => "`authentication: { scramSha512: {} }`",
+        };
+        const TLS: &str = "`tls: { secret: NAME }`";
+        const OPEN: &str = "everybody outside the cluster can use this listener: it has";
+        let (sentence, fix) = match (is_open, is_text) {
+            (true, true) => (format!("{OPEN} no TLS and no authentication"), format!("add {TLS} and {login}")),
+            (true, false) if listener.tls.is_some() && !listener.needs_certificate() => {
+                (format!("{OPEN} no authentication"), format!("add {login}, or `clientAuth: required` to `tls`"))
             }
-            _ => return,
+            (true, false) => (format!("{OPEN} no authentication"), format!("add {login}")),
+            (false, true) => {
+                let other = balancer.map_or("", |_| ", or `terminatesTls: true` to `loadBalancer` if TLS ends there");
+                ("clients outside the cluster send their data unencrypted".to_owned(), format!("add {TLS}{other}"))
+            }
+            (false, false) => return,
         };
         let path = [&self.path[..], &["expose"]].concat();
         self.context.warning(findings, "open-listener", &path, sentence, fix);
@@ -219,9 +238,15 @@ impl CheckedListener<'_> {
             self.error("no-login", &key, "the platform's own components have no credentials", fix, findings);
         }
         if mechanism != Mechanism::Plain && self.used.is_between_nodes {
-            let sentence =
-                "the first broker could not authenticate, because only running brokers can store SCRAM users";
-            let fix = "take `plain`, or TLS with `clientAuth: required`, or another kafka.interBrokerListener";
+            let (nodes, other) = match self.path[0] {
+                "kraft" => ("controllers could not authenticate, because only a running quorum", ""),
+                _ => (
+                    "the first broker could not authenticate, because only running brokers",
+                    ", or another kafka.interBrokerListener",
+                ),
+            };
+            let sentence = &format!("{nodes} can store SCRAM users");
+            let fix = &format!("take `plain` with `tls`, or `tls` with `clientAuth: required`{other}");
             self.error("scram-between-brokers", &key, sentence, fix, findings);
         }
         if mechanism == Mechanism::Plain && listener.tls.is_none() && !listener.has_tls_in_front() {

@@ -6,6 +6,7 @@ mod job;
 pub(crate) mod listener;
 pub(crate) mod listener_check;
 pub(crate) mod oauth;
+mod open_interface;
 mod plugins;
 mod properties;
 mod rest_server;

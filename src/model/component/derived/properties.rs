@@ -3,19 +3,24 @@
 use kafka_verdict::topic::judge_name;
 use kube_verdict::source::{Findings, Severity, excerpt};
 
-use crate::model::resolved::{Context, InstancePlan};
+use crate::model::resolved::{Context, InstancePlan, variables};
 
 /// Reports properties in `config` that cpgen derives. `derived` lists them with the values key to use instead; a final
 /// `*` matches any ending.
 pub fn refuse_derived(context: &Context, plan: &InstancePlan, derived: &[(&str, &str)], findings: &mut Findings) {
     let set = plan.workload.config.keys().map(|p| ("config", p));
     let from_secrets = plan.workload.config_from_secrets.keys().map(|p| ("configFromSecrets", p));
+    let key_of = |property: &str| {
+        let hit = derived
+            .iter()
+            .find(|(name, _)| name.strip_suffix('*').map_or(*name == property, |start| property.starts_with(start)));
+        hit.map(|(_, key)| *key)
+    };
+    for (name, key) in variables::meant(context, plan).filter_map(|(name, property)| Some((name, key_of(&property)?))) {
+        variables::report(context, plan, name, instead(key), findings);
+    }
     for (section, property) in set.chain(from_secrets) {
-        let hit = derived.iter().find(|(name, _)| match name.strip_suffix('*') {
-            Some(start) => property.starts_with(start),
-            None => name == property,
-        });
-        if let Some((_, key)) = hit {
+        if let Some(key) = key_of(property) {
             let path = [&plan.section[..], &[section, property]].concat();
             let sentence = format!("cpgen derives `{property}`");
             context.error(findings, "derived-property", &path, sentence, instead(key));

@@ -2,7 +2,7 @@
 
 use kube_verdict::source::Findings;
 
-use super::{add_client_files, client_kafka, deployment_strategy, refuse_derived, wait_env};
+use super::{add_client_files, client_kafka, deployment_strategy, open_interface, refuse_derived, wait_env};
 use crate::model::part::expose::Expose;
 use crate::model::part::resources::HeapRule;
 use crate::model::part::secret::SecretKey;
@@ -110,34 +110,7 @@ pub fn add_http(
         purpose: port.name.to_uppercase(),
         protocol: if instance.http_scheme == "https" { "HTTPS" } else { "HTTP" },
     });
-    check_open(context, plan, instance, exposed, findings);
+    open_interface::check(context, plan, instance, exposed, findings);
+    open_interface::check_users(context, plan, instance, findings);
     expose(context, instance, exposed, &plan.section, &port.name, findings);
-}
-
-/// Properties that turn on the login of a component's REST interface.
-const LOGINS: [&str; 2] = ["authentication.method", "rest.extension.classes"];
-
-/// Warns of an HTTP interface that everybody outside the cluster can use, or that sends data as text.
-fn check_open(context: &Context, plan: &InstancePlan, instance: &Instance, exposed: &Expose, findings: &mut Findings) {
-    let has_login = instance.storage.volumes.iter().any(|volume| volume["name"] == "users")
-        || plan.workload.config.keys().any(|property| LOGINS.iter().any(|end| property.ends_with(end)));
-    let has_tls = instance.http_scheme == "https";
-    let balancer = exposed.load_balancer.as_ref();
-    let is_open = exposed.node_port.is_some() || balancer.is_some_and(|balancer| balancer.source_ranges.is_empty());
-    let (sentence, fix) = match &exposed.ingress {
-        Some(ingress) if ingress.tls.is_none() => {
-            ("clients outside the cluster send their data unencrypted", "add `tls: { secret: NAME }` to `ingress`")
-        }
-        None if is_open && !has_login && !has_tls => (
-            "everybody outside the cluster can use this interface: it has no TLS and no authentication",
-            "add `tls` and `authentication`, take `ingress` with `tls` and the authentication of its controller, or limit \
-             `loadBalancer` with `sourceRanges`",
-        ),
-        None if is_open && !has_login => {
-            ("everybody outside the cluster can use this interface: it has no authentication", "add `authentication`")
-        }
-        None if is_open && !has_tls => ("clients outside the cluster send their passwords unencrypted", "add `tls`"),
-        _ => return,
-    };
-    context.warning(findings, "open-interface", &[&plan.section[..], &["expose"]].concat(), sentence, fix);
 }

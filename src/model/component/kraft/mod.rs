@@ -231,7 +231,7 @@ fn controller(
     if brokers.workload().sets(AUTHORIZER) && !workload.sets(AUTHORIZER) {
         let section = if brokers.config.contains_key(AUTHORIZER) { "config" } else { "configFromSecrets" };
         let sentence = "nobody can create ACLs, because the controllers have no authorizer";
-        let fix = "remove it and set kafka.authorization, which controllers follow too";
+        let fix = "remove it and set kafka.authorization, which controllers follow too, and give kraft.listeners mTLS";
         context.warning(findings, "authorizer-on-brokers-only", &["kafka", section, AUTHORIZER], sentence, fix);
     }
     if own.rollout.pod_management == PodManagement::OrderedReady && own.replicas.0 > 1 {

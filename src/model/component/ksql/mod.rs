@@ -61,7 +61,7 @@ pub const PORT: u32 = 8088;
 const DERIVED: &[(&str, &str)] = &[
     ("bootstrap.servers", "kafka or external.kafka.bootstrap"),
     ("ksql.streams.bootstrap.servers", "kafka or external.kafka.bootstrap"),
-    ("listeners", "nothing: it listens on 8088"),
+    ("listeners", "nothing: it listens on 8088, with HTTPS if `tls` is set"),
     ("ksql.advertised.listener", "nothing: it is the pod's address"),
     ("ksql.service.id", "serviceId"),
     ("ksql.queries.file", "queries"),
