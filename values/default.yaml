@@ -2103,6 +2103,9 @@ provisioning:
   recordTopic: null
   # What happens if a team grants access outside its prefixes.
   foreignGrants: warn
+  # Quotas of the users that the platform's own servers, mirrors and Jobs log in as. They exempt these from the
+  # defaults in `users` and `clientQuotas`. Unset: their quotas stay as they are.
+  platformQuotas: null
   # The pod that applies a revert of the values, and a new password in a Secret.
   watcher:
     # Deploy it. `false`: a revert and a new password take effect only when a Job runs, and `restartOnFailure`

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: b43c8256b2bbdd1b582075ec3248e6bc
+        cpgen.dev/config-checksum: "6b50399ae5bfa901fab146b942dc7ed3"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

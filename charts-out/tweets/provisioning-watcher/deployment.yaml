@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "75a427e3bac77a08ec2c0c86d83be874"
+        cpgen.dev/config-checksum: "6eda9652760dbc9604201b4c00e61535"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

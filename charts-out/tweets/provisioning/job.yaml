@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-d1788dba44
+  name: tweets-provisioning-bfed937254
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "2d231312c82561360fe332e49426843c"
+        cpgen.dev/config-checksum: "35395d6cb8488ba54701fa49ac426fd7"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
