@@ -76,6 +76,10 @@ fn a_finding_shows_the_expression_and_no_value_of_the_env_file() {
         );
         assert!(!(run.stdout + &run.stderr).to_lowercase().contains("hunter2"), "{arguments:?}");
     }
+    folder.write("compose.yaml", file.replacen("    environment:", "    env_file: .env\n    environment:", 1));
+    folder.write(".env", "KAFKA_NUM_PARTITIONS=hunter2\nKAFKA_BROKER_ID=1\n");
+    let said = folder.run(&["lint", "."]).stdout;
+    assert!(said.contains(".env:1:1: error[property-type]") && !said.contains("hunter2"), "{said}");
 }
 
 #[test]
@@ -85,6 +89,9 @@ fn files_of_other_programs_have_no_findings() {
     let folder = Folder::with(&[
         ("application.yml", "kafka:\n  replicas: many\n"),
         ("settings.yml", "kafka: { config: { numPartitions: 2 } }\n"),
+        ("console.yml", "kafka:\n  brokers: ['a:9092']\nschemaRegistry:\n  enabled: true\n  urls: [a]\n"),
+        ("shop.yml", "kafka:\n  enabled: true\n  bootstrap-servers: a:9092\n"),
+        ("catalog-info.yaml", "{ apiVersion: backstage.io/v1alpha1, kind: Component, metadata: { name: a } }"),
         ("datasource.yml", "apiVersion: 1\ndatasources: [{ name: a, jsonData: { metadata: b } }]\n"),
         ("client.properties", "\u{feff}bootstrap.servers=a:9092\n"),
         ("pod.yaml", pod),

@@ -23,16 +23,23 @@ pub fn is_values(source: &Source) -> bool {
     known.len() > unknown.len() && has_own_key(source) && !is_of_other(source) && !is_of_application(source)
 }
 
-/// True for the settings of Spring, Quarkus or Micronaut: by the name of the file, or by a `config` without any of Kafka's names.
+/// True for the settings of an application: by the file names of Spring, Quarkus and Micronaut, or by a `kafka` that describes a client.
 fn is_of_application(source: &Source) -> bool {
+    const OF_CLIENTS: [&str; 6] = ["bootstrap", "clientid", "consumer", "groupid", "producer", "streams"];
     let file = Path::new(&source.name).file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
     let is_named = ["application", "bootstrap"].contains(&file.split(['-', '.']).next().unwrap_or_default());
-    let has_foreign_config = || {
-        let tree = crate::values::parse(&Source::new("", source.text.as_str())).ok();
-        let config = tree.as_ref().and_then(|tree| tree.get(&["kafka", "config"])).map(|config| &config.node);
-        matches!(config, Some(Node::Map(map)) if !map.is_empty() && map.keys().all(|key| !key.contains('.') && key != "listeners"))
+    let is_of_client = |key: &str, node: &Node| match (key, node) {
+        ("config", Node::Map(map)) => !map.is_empty() && map.keys().all(|key| !key.contains('.') && key != "listeners"),
+        ("topics", Node::Map(map)) => map.values().any(|topic| matches!(topic.value.node, Node::Scalar { .. })),
+        ("brokers", Node::List(_)) => true,
+        _ => OF_CLIENTS.iter().any(|start| key.to_lowercase().replace(['-', '_', '.'], "").starts_with(start)),
     };
-    !source.text.lines().any(|line| line.starts_with("name:")) && (is_named || has_foreign_config())
+    let has_client = || {
+        let tree = crate::values::parse(&Source::new("", source.text.as_str())).ok();
+        let kafka = tree.as_ref().and_then(|tree| tree.get(&["kafka"])).map(|kafka| &kafka.node);
+        matches!(kafka, Some(Node::Map(map)) if map.iter().any(|(key, entry)| is_of_client(key, &entry.value.node)))
+    };
+    !source.text.lines().any(|line| line.starts_with("name:")) && (is_named || has_client())
 }
 
 /// True for Compose files without `services` and for values of charts: a section such as `kafka` has one of their keys, and

@@ -2,11 +2,11 @@
 
 use std::collections::HashSet;
 
-use kube_verdict::source::excerpt;
+use kube_verdict::source::{Place, excerpt};
 use kube_verdict::verdict::{Found, Outcome, Status};
 
 use super::interpolation::UNKNOWN;
-use super::{At, Fault, Platform, Program};
+use super::{At, Fault, Platform, Program, dotenv};
 
 /// True for a finding about a variable whose value is unknown.
 pub fn is_guess(found: &Found) -> bool {
@@ -65,5 +65,22 @@ pub fn explain(outcomes: &mut [Outcome], blind: Option<&[Outcome]>) {
         if outcome.found.is_empty() && outcome.status == Status::Invalid {
             outcome.status = Status::Valid;
         }
+    }
+}
+
+/// Removes the values from the findings in a project's `.env`, which a service takes as its `env_file`.
+pub fn hide_values(outcomes: &mut [Outcome], text: &str) {
+    fn words(text: &str) -> impl Iterator<Item = String> {
+        text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_lowercase)
+    }
+    let values: Vec<String> = dotenv::read(text, "").into_iter().filter_map(|setting| setting.value).collect();
+    let hidden: HashSet<String> = values.iter().flat_map(|value| words(value)).collect();
+    for finding in outcomes.iter_mut().flat_map(|outcome| &mut outcome.found).map(|one| &mut one.finding) {
+        // A long word is cut where it is shown.
+        if words(&finding.sentence).chain(words(&finding.fix)).any(|word| hidden.contains(&word) || word.len() > 30) {
+            finding.sentence = format!("this variable breaks the rule `{}`", finding.rule);
+            finding.fix = format!("compare it with `cpgen explain {}`", finding.rule);
+        }
+        finding.place = finding.place.take().map(Place::without_text);
     }
 }

@@ -103,6 +103,8 @@ pub fn examine_projects(
         let mut own = outcomes.remove(source.name.as_str()).unwrap_or_default();
         if let Some(project) = projects.get(source.name.as_str()) {
             compose::explain(&mut own, (!project.is_empty()).then(|| blind(source, project)).as_deref());
+        } else if is_passed.contains_key(Path::new(&source.name)) {
+            compose::hide_values(&mut own, &source.text);
         }
         examined(source, own, exceptions)
     };
