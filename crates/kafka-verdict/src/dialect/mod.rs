@@ -2,4 +2,5 @@
 
 pub(crate) mod bitnami;
 pub mod cpgen;
+pub(crate) mod keys;
 pub mod strimzi;

@@ -173,6 +173,7 @@ pub fn faults<'o>(platform: &Platform<'o>) -> Vec<Fault<'o>> {
     // Two clients can find the same mistake of a broker.
     let mut seen = HashSet::new();
     faults.retain(|one| seen.insert((std::ptr::from_ref(one.id), one.mistake.rule, format!("{:?}", one.at))));
+    crate::dialect::keys::name_keys(platform, &mut faults);
     faults
 }
 

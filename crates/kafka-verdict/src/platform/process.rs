@@ -326,7 +326,8 @@ fn process<'o>(
     let named = PROGRAMS.iter().filter(|signs| signs.is_of(image) && signs.program != Program::Kafka);
     let (signs, properties) = named.chain(&PROGRAMS).find_map(|signs| {
         let mut properties = Properties::new();
-        for (name, value) in &variables {
+        // The start scripts of cpgen turn no variable into a property.
+        for (name, value) in variables.iter().filter(|_| !variables.contains_key(cpgen::CHECKSUM_VARIABLE)) {
             if let Some(rest) = name.strip_prefix(signs.prefix) {
                 let of_bitnami = name.strip_prefix(bitnami::PREFIX);
                 properties.insert(of_variable(of_bitnami.unwrap_or(rest)), as_written(value));

@@ -2,7 +2,7 @@
 
 use super::is_original;
 use crate::change::words::quoted;
-use crate::dialect::cpgen;
+use crate::dialect::{cpgen, keys};
 use crate::judge::storage::disks::is_below;
 use crate::judge::{Fault, found};
 use crate::platform::Platform;
@@ -154,35 +154,33 @@ fn foreign<'o>(process: &Process<'o>) -> Vec<Fault<'o>> {
         let is_enterprise = class.starts_with("io.confluent.") && process.program == Program::Kafka;
         is_class && (!OWN.iter().any(|own| class.starts_with(own)) || is_enterprise && process.is_community())
     };
-    let fault =
-        |name: &String| {
-            // A JAAS line begins with its class, and has commas only in its options.
-            let is_login = name.ends_with("jaas.config");
-            let items = process.list(name).take(if is_login { 1 } else { 100 });
-            let class = items.filter_map(|item| item.split_whitespace().next()).find(is_foreign)?;
-            let sentence = format!("this image has no class {}, and no volume adds jars", quoted(class));
-            let fix = cpgen::fix(process, "mount its jars on the class path, or build an image with them", |section| {
-                match process.program {
-                    Program::Kafka => format!("add its jar to `{section}.plugins`"),
-                    _ if name.contains("sasl.") => {
-                        "move the login to `external.kafka.authentication.custom`, which takes `jars`".to_owned()
-                    }
-                    Program::Connect
-                        if name.ends_with(".converter")
-                            || name.contains("config.providers")
-                            || name.starts_with("rest.") =>
-                    {
-                        format!("add its jar to `{section}.plugins`")
-                    }
-                    _ => format!("build an image with its jars, and name it in `{section}.image`"),
-                }
-            });
-            let mut fault = process.harms(MISSING, name, sentence, fix);
-            fault.mistake.is_secret = is_login;
-            Some(fault)
-        };
+    let fault = |name: &String| {
+        // A JAAS line begins with its class, and has commas only in its options.
+        let is_login = name.ends_with("jaas.config");
+        let items = process.list(name).take(if is_login { 1 } else { 100 });
+        let class = items.filter_map(|item| item.split_whitespace().next()).find(is_foreign)?;
+        let sentence = format!("this image has no class {}, and no volume adds jars", quoted(class));
+        let usual = "mount its jars on the class path, or build an image with them";
+        let mut fault =
+            process.harms(MISSING, name, sentence, cpgen::fix(process, usual, |_| with_jars(process, name)));
+        fault.mistake.is_secret = is_login;
+        Some(fault)
+    };
     let names = process.properties.keys().filter(|name| ENDS.iter().any(|end| name.ends_with(end)));
     let mut faults: Vec<Fault> = names.take(100).filter_map(fault).collect();
     faults.retain(|_| is_original(process) && !has_jars(process));
     faults
+}
+
+/// Says which key of cpgen's values adds the class of a property.
+fn with_jars(process: &Process, property: &str) -> String {
+    let is_plugin =
+        property.ends_with(".converter") || property.contains("config.providers") || property.starts_with("rest.");
+    if process.program == Program::Kafka || process.program == Program::Connect && is_plugin {
+        format!("add its jar to `{}`", keys::key(process, "plugins"))
+    } else if property.contains("sasl.") {
+        "move the login to `external.kafka.authentication.custom`, which takes `jars`".to_owned()
+    } else {
+        format!("build an image with its jars, and name it in `{}`", keys::key(process, "image"))
+    }
 }

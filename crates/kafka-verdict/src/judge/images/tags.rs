@@ -107,11 +107,6 @@ fn floating<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
             "{} is another version whenever a node pulls it, and Kafka cannot go back to an older one",
             quoted(image)
         );
-        process.warns(
-            "floating-version",
-            At::Container("image"),
-            sentence,
-            "name a version: `confluentinc/cp-kafka:8.3.2`",
-        )
+        process.warns("floating-version", At::Container("image"), sentence, "name a version in its tag")
     })
 }

@@ -4,7 +4,7 @@ use kube_verdict::pod::items;
 
 use super::is_bitnami;
 use crate::change::words::quoted;
-use crate::dialect::{bitnami, cpgen};
+use crate::dialect::{bitnami, cpgen, keys};
 use crate::judge::{At, Fault, found, when};
 use crate::platform::Platform;
 use crate::platform::java::variable;
@@ -64,9 +64,8 @@ fn options<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         let end = ends.into_iter().find(|end| OTHERS.iter().any(|start| *name == format!("{start}_{end}")))?;
         let right = variable(process.program, if value.contains("-Xmx") { "HEAP_OPTS" } else { end });
         let is_used = process.variables.values().any(|other| other != value && other.contains(value.as_str()));
-        let own_key = |section: &str| {
-            format!("set `{section}.{}` in its place", if value.contains("-Xmx") { "heap" } else { "jvmOptions" })
-        };
+        let setting = if value.contains("-Xmx") { "heap" } else { "jvmOptions" };
+        let own_key = |_: &str| format!("set `{}` in its place", keys::key(process, setting));
         (*name != variable(process.program, end) && !is_used)
             .then(|| ignored(process, name, cpgen::fix(process, &format!("call it `{right}`"), own_key)))
     })
@@ -163,8 +162,10 @@ fn heap<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     let right = variable(process.program, "HEAP_OPTS");
     // Another start script may pass it on, and that of Control Center is not public.
     let is_known = process.vendor == Vendor::Confluent && process.program != Program::ControlCenter;
-    let is_wrong = is_known && process.runs_image() && !process.variables.contains_key(&right);
-    let wrong = process.variables.keys().find(|name| is_wrong && name.ends_with("_HEAP_OPTS"))?;
+    let is_usual = process.runs_image() || cpgen::is_rendered(process) && process.program != Program::Client;
+    let is_wrong = is_known && is_usual && !process.variables.contains_key(&right);
+    let mut names = process.variables.keys().filter(|name| *name != cpgen::HEAP_OPTIONS);
+    let wrong = names.find(|name| is_wrong && name.ends_with("_HEAP_OPTS"))?;
     let sentence = format!("`{wrong}` has no effect in this image");
     Some(process.warns("heap-variable", At::Variable(wrong.clone()), sentence, format!("call it `{right}`")))
 }

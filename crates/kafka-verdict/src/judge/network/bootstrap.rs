@@ -124,9 +124,7 @@ fn endpoint_protocol<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         let sentence =
             format!("Schema Registry ignores addresses with {}, because it connects with {own}", quoted(wanted));
         let fix = if own.starts_with("SASL") && !wanted.starts_with("SASL") {
-            format!(
-                "write `{own}://` before the addresses; in values, name the credentials in `external.kafka.authentication`"
-            )
+            format!("write `{own}://` before the addresses")
         } else {
             format!("set `{PROTOCOL}` to {wanted}")
         };
@@ -167,12 +165,7 @@ fn of_connectors<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         _ => ("admin clients", shortfall("admin").filter(|_| cpgen::is_rendered(process))?),
     };
     let sentence = format!("the worker connects with {own}, and its {which} {how}");
-    let usual = "repeat the settings for TLS and SASL with `producer.`, `consumer.` and `admin.` before their names";
-    let fix = cpgen::fix(process, usual, |_| {
-        "move the settings to `external.kafka.tls` and `external.kafka.authentication`, which producers, consumers and admin \
-         clients get too"
-            .to_owned()
-    });
+    let fix = "repeat the settings for TLS and SASL with `producer.`, `consumer.` and `admin.` before their names";
     Some(process.harms("connector-login", PROTOCOL, sentence, fix))
 }
 

@@ -9,6 +9,7 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 
 use crate::change::words::quoted;
+use crate::dialect::{cpgen, keys};
 use crate::platform::process::Process;
 
 pub const PROBES: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
@@ -45,11 +46,11 @@ pub fn shown(process: &Process, field: &str) -> String {
 
 /// Returns the fix for a probe that lacks the login of its server.
 fn without_login(process: &Process, probe: &str) -> String {
-    crate::dialect::cpgen::fix(process, "use `tcpSocket` with the same port", |section| {
-        let probe = probe.trim_end_matches("Probe");
+    cpgen::fix(process, "use `tcpSocket` with the same port", |section| {
+        let handler = keys::key(process, &format!("probes.{}.handler", probe.trim_end_matches("Probe")));
         format!(
             "set `{section}.authentication: {{ secret: NAME }}` in place of the login in `config`; with a login of your own, \
-             set `{section}.probes.{probe}.handler: {{ tcpSocket: {{ port: rest }} }}`"
+             set `{handler}: {{ tcpSocket: {{ port: rest }} }}`"
         )
     })
 }

@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::{PROBES, TOOLS, command, port};
+use crate::dialect::{cpgen, keys};
 use crate::judge::pods::compose::{seconds, service};
 use crate::judge::storage::disks;
 use crate::judge::storage::disks::has_large_disk;
@@ -54,7 +55,7 @@ fn impatient<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         _ => ("server", 15),
     };
     // The liveness probe of cpgen counts on its startup probe.
-    let is_bare = field == "livenessProbe" && crate::dialect::cpgen::is_rendered(process);
+    let is_bare = field == "livenessProbe" && cpgen::is_rendered(process);
     let too_short = if is_bare && too_short > 15 { too_short.max(120) } else { too_short };
     // An exporter answers from the first second on.
     let asked = port(process, field, "tcpSocket").or_else(|| port(process, field, "httpGet"));
@@ -78,6 +79,7 @@ fn impatient<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         let times = format!("`periodSeconds: 10` and `failureThreshold: {}`", if is_huge { 8640 } else { 180 });
         let fix = match field {
             "startupProbe" => format!("set {times}"),
+            _ if is_bare => format!("set `{}: true`", keys::key(process, "probes.startup.enabled")),
             _ => format!("add a `startupProbe` with the same port, {times}"),
         };
         process.warns("impatient-probe", At::Container(field), sentence, fix)
