@@ -23,7 +23,8 @@ pub enum Reader {
 }
 
 /// API groups that only programs read, besides those that end with `.config.k8s.io`.
-const OF_PROGRAMS: [&str; 17] = [
+const OF_PROGRAMS: [&str; 18] = [
+    "backstage.io",
     "apiserver.k8s.io",
     "audit.k8s.io",
     "chainsaw.kyverno.io",

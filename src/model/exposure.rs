@@ -5,8 +5,10 @@ use std::net::IpAddr;
 
 use indexmap::IndexMap;
 use kube_verdict::source::{Findings, excerpt};
+use serde_json::Value;
 
 use super::resolved::{Audience, Context, Instance};
+use super::security::SecurityMode;
 
 /// Who can connect, by the IP ranges that are admitted.
 #[derive(Clone, Copy, PartialEq, PartialOrd, Eq, Ord)]
@@ -122,4 +124,32 @@ fn front<'a>(context: &'a Context, instance: &'a Instance, purpose: &str) -> Opt
         None => Front::Router(listener.expose.ingress.as_ref().and_then(|ingress| ingress.class.as_deref())),
     };
     Some((vec!["kafka", "listeners", name, "expose"], front))
+}
+
+/// Returns the field by which a part of a patch opens a port to clients outside the cluster. `key` is the name of that part.
+fn opening<'v>(key: &'v str, value: &'v Value) -> Option<&'v str> {
+    match (key, value) {
+        ("type", Value::String(kind)) if kind == "LoadBalancer" || kind == "NodePort" => Some(kind),
+        ("hostNetwork", Value::Bool(true)) | ("hostPort", Value::Number(_)) => Some(key),
+        ("externalIPs", Value::Array(ips)) if !ips.is_empty() => Some(key),
+        (_, Value::Array(items)) => items.iter().find_map(|item| opening("", item)),
+        (_, Value::Object(map)) => match (map.get("op"), map.get("path").and_then(Value::as_str), map.get("value")) {
+            (Some(op), Some(path), Some(value)) => opening(path.rsplit('/').next()?, value).filter(|_| op != "test"),
+            _ => map.iter().find_map(|(key, value)| opening(key, value)),
+        },
+        _ => None,
+    }
+}
+
+/// Warns of patches that do what `expose` does, without its checks. In strict mode, each interface has TLS and a login.
+pub(super) fn check_patches(context: &Context, findings: &mut Findings) {
+    for (number, patch) in
+        context.values.patches.iter().enumerate().filter(|_| context.values.security.mode != SecurityMode::Strict)
+    {
+        if let Some(field) = patch.merge.iter().chain(&patch.json).find_map(|part| opening("", part)) {
+            let sentence = format!("with `{field}`, clients outside the cluster reach ports that may have no login");
+            let fix = "use `expose` of the component or of a listener in its place, or set `security.mode: strict`";
+            context.warning(findings, "open-interface", &["patches", &number.to_string()], sentence, fix);
+        }
+    }
 }

@@ -158,6 +158,7 @@ pub(crate) fn resolve_planned(
     if !findings.has_errors() {
         exposure::check_addresses(&context, &instances, findings);
     }
+    exposure::check_patches(&context, findings);
     surroundings::check(&context, findings);
     surroundings::join_mesh(&context, &mut instances);
     // A plan can rebalance an external Kafka, and needs nothing else for it.

@@ -9,7 +9,7 @@ use crate::model::part::workload::Workload;
 use crate::model::resolved::{Context, Instance, InstancePlan};
 
 /// Parts of the annotations by which Ingress controllers ask for a login. Those of Traefik and Kong only name an object.
-const LOGINS: [&str; 11] = [
+const LOGINS: [&str; 10] = [
     "/auth-url",
     "/auth-type",
     "/auth-secret",
@@ -20,22 +20,37 @@ const LOGINS: [&str; 11] = [
     "jwt",
     "/oauth",
     "pomerium.io/",
-    "/enable-global-auth",
 ];
 
 /// Ends of the annotations with the IP ranges that an Ingress admits.
-const RANGES: [&str; 5] = ["list-source-range", "/allow-list", "/whitelist", "/inbound-cidrs", "/ip_whitelist"];
+const RANGES: [&str; 6] = [
+    "/allowlist-source-range",
+    "/whitelist-source-range",
+    "/allow-list",
+    "/whitelist",
+    "/inbound-cidrs",
+    "/ip_whitelist",
+];
 
+/// True for the name of a middleware, a plugin or a class that checks logins.
 fn names_login(text: &str) -> bool {
-    ["auth", "security", "jwt", "oidc", "sso", "login"].iter().any(|word| text.to_lowercase().contains(word))
+    let text = text.to_lowercase();
+    ["auth", "jwt", "oidc", "login", "securityextension"].iter().any(|word| text.contains(word))
+        || text.split(|c: char| !c.is_alphanumeric()).any(|word| word == "sso")
 }
 
 fn asks_for_login(annotations: &IndexMap<String, String>) -> bool {
-    let mut set = annotations.iter().filter(|(_, value)| !["", "none", "false", "off"].contains(&value.trim()));
-    set.any(|(key, value)| {
-        let names_objects = key.ends_with(".middlewares") || key.ends_with("/plugins");
-        LOGINS.iter().any(|part| key.contains(part)) || names_objects && names_login(value)
-    })
+    let set = || annotations.iter().filter(|(_, value)| !["", "none", "false", "off"].contains(&value.trim()));
+    // With this, a client need not show a certificate.
+    let is_optional = |(key, value): (&String, &String)| key.ends_with("-verify-client") && value.trim() != "on";
+    let is_public = set().any(|(key, _)| key.ends_with("unauthenticated_access"));
+    !is_public
+        && set().filter(|(key, _)| !key.contains("/auth-tls") || !annotations.iter().any(is_optional)).any(
+            |(key, value)| {
+                let names_objects = key.ends_with(".middlewares") || key.ends_with("/plugins");
+                LOGINS.iter().any(|part| key.contains(part)) || names_objects && names_login(value)
+            },
+        )
 }
 
 /// True if a property with this ending has a value that `is_it` accepts, or one from a Secret.

@@ -128,6 +128,7 @@ fn first_section(context: &Context, scope: &Scope) -> Option<&'static str> {
 
 fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     let scopes = if context.values.provisioning.enabled { Scope::all(context.values) } else { Vec::new() };
+    offsets::check_job(context, findings);
     teams::check(context, &scopes, findings);
     let busy = || scopes.iter().filter_map(|scope| Some((scope, first_section(context, scope)?)));
     let Some((first, section)) = busy().next() else { return Vec::new() };

@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::Connector;
+use super::{Connector, Scope};
 use crate::model::resolved::Context;
 
 const RULE: &str = "offset-request";
@@ -100,6 +100,16 @@ pub(super) fn check(context: &Context, path: &[&str], connector: &Connector, fin
                 "`partition` and `offset` must be maps of texts and numbers",
                 "copy an entry of `GET /connectors/NAME/offsets`",
             );
+        }
+    }
+}
+
+/// Warns of requests that no Job runs.
+pub(super) fn check_job(context: &Context, findings: &mut Findings) {
+    for scope in Scope::all(context.values).iter().filter(|_| !context.values.provisioning.enabled) {
+        for (name, _) in scope.connectors.into_iter().flatten().filter(|(_, connector)| connector.offsets.is_some()) {
+            let (sentence, fix) = ("no Job runs this request", "set `provisioning.enabled: true`, or remove `offsets`");
+            context.warning(findings, RULE, &scope.path(&["connectors", name, "offsets"]), sentence, fix);
         }
     }
 }
