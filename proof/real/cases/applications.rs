@@ -11,7 +11,7 @@ use anyhow::{Context, Result, anyhow, ensure};
 use serde_json::{Value, json};
 
 use super::Case;
-use super::strict::{case, secrets, start_cert_manager};
+use super::strict::{case, secrets, secrets_folder, start_cert_manager};
 use crate::real::applier::Applier;
 use crate::real::build::{Line, conda};
 use crate::real::cluster::Cluster;
@@ -109,6 +109,13 @@ fn with_mtls(stand: &mut Stand, name: &str, namespace: &str, more: &Value) -> Re
 }
 
 const OF_MTLS: &str = "orders-cn-shop-o-example-binding";
+const PAIR: [&str; 2] = ["tls.crt", "tls.key"];
+
+/// Returns the source of a projected volume with some keys of a Secret.
+fn source(secret: &str, keys: &[&str]) -> Value {
+    let items: Vec<Value> = keys.iter().map(|key| json!({ "key": key, "path": key })).collect();
+    json!({ "secret": { "name": secret, "items": items } })
+}
 
 /// Runs a tool of Kafka in the first broker.
 fn as_node(cluster: &Cluster, platform: &Platform, tool: &str) -> Result<String> {
@@ -131,7 +138,14 @@ fn certificate(stand: &mut Stand) -> Result<String> {
     Applier::of(cluster, &old, &[])?.ends(0, &[])?;
     let quotas = as_node(cluster, &old, "kafka-configs --describe --user cpgen-node")?;
     ensure!(quotas.contains("controller_mutation_rate=1000"), "{quotas}");
-    let start = |name: &str| start_pod(cluster, "web", name, json!({ "secret": { "secretName": OF_MTLS } }));
+    // A kubelet updates a mounted Secret, so each pod gets a copy of the binding as it is now.
+    let start = |name: &str| {
+        let data = cluster.ask(&["get", "secret", OF_MTLS, "-n", "web", "-o=jsonpath={.data}"])?;
+        let data: Value = serde_json::from_str(&data)?;
+        let copy = json!({ "apiVersion": "v1", "kind": "Secret", "metadata": { "name": name }, "data": data });
+        cluster.apply(&copy.to_string(), &["-n", "web"])?;
+        start_pod(cluster, "web", name, json!({ "secret": { "secretName": name } }))
+    };
     start("first")?;
     produce(cluster, "web", "first", "")?;
 
@@ -159,7 +173,11 @@ fn certificate(stand: &mut Stand) -> Result<String> {
     produce(cluster, "web", "bridged", "")?;
     Applier::of(cluster, &new, &["--accept", "client-login,only-copy"])?.ends(0, &[])?;
     produce(cluster, "web", "bridged", "")?;
-    ensure!(produce(cluster, "web", "renewed", "").is_err(), "the old CA still works");
+    // This client trusts the broker, and has a certificate of the old CA.
+    let of_new = source("bridged", &["ca.crt", "bootstrap.servers", "librdkafka.properties"]);
+    start_pod(cluster, "web", "stale", json!({ "projected": { "sources": [of_new, source("renewed", &PAIR)] } }))?;
+    let refusal = produce(cluster, "web", "stale", "").err().context("the old CA still works")?;
+    ensure!(format!("{refusal:#}").contains("alert"), "{refusal:#}");
     remove_namespace(cluster, "web")?;
     has_records(cluster, &new, 10)
 }
@@ -174,12 +192,15 @@ fn issued(stand: &mut Stand) -> Result<String> {
         let template = "-o=go-template={{base64decode (index .data \"tls.crt\")}}";
         wait(secret, Duration::from_secs(120), || cluster.ask(&["get", "secret", secret, "-n", HERE, template]))
     };
-    fs::write(secrets(cluster, &platform, &[])?.join("ca/orders-issuer.crt"), certificate("company")?)?;
+    let authorities = secrets_folder(cluster, &platform).join("ca");
+    fs::create_dir_all(&authorities)?;
+    fs::write(authorities.join("orders-issuer.crt"), certificate("company")?)?;
     secrets(cluster, &platform, &[])?;
     Applier::of(cluster, &platform, &[])?.ends(0, &[])?;
     let own = format!("{OF_MTLS}-tls");
-    let items = ["tls.crt", "tls.key"].map(|key| json!({ "key": key, "path": key }));
-    let volume = json!({ "projected": { "sources": [{ "secret": { "name": OF_MTLS } }, { "secret": { "name": own, "items": items } }] } });
+    let volume = json!({ "projected": { "sources": [{ "secret": { "name": OF_MTLS } }, source(&own, &PAIR)] } });
+    // The application's pod takes kcat from its node, which the restricted profile forbids.
+    cluster.ask(&["label", "namespace", HERE, "pod-security.kubernetes.io/enforce-"])?;
     start_pod(cluster, HERE, "first", volume.clone())?;
     produce(cluster, HERE, "first", "")?;
     let first = certificate(&own)?;

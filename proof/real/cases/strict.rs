@@ -47,7 +47,7 @@ pub fn shop(cluster: &Cluster) -> Value {
 
 /// Runs `cpgen secrets` and applies its folder, which is returned.
 pub fn secrets(cluster: &Cluster, platform: &Platform, more: &[&str]) -> Result<PathBuf> {
-    let folder = cluster.folder().join(format!("secrets-{}", platform.namespace));
+    let folder = secrets_folder(cluster, platform);
     run(cluster
         .command("cpgen")?
         .args(["secrets", "--output-dir"])
@@ -56,6 +56,10 @@ pub fn secrets(cluster: &Cluster, platform: &Platform, more: &[&str]) -> Result<
         .args(platform.arguments()))?;
     run(cluster.kubectl().args(["apply", "-f"]).arg(&folder))?;
     Ok(folder)
+}
+
+pub fn secrets_folder(cluster: &Cluster, platform: &Platform) -> PathBuf {
+    cluster.folder().join(format!("secrets-{}", platform.namespace))
 }
 
 /// Returns what `cpgen show client` prints, with the keys of Secrets where it says that they are.
