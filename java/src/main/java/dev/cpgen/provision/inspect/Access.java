@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -100,7 +101,8 @@ public final class Access {
                     text.add(name + "="
                             + BigDecimal.valueOf(value).stripTrailingZeros().toPlainString());
             });
-            if (text.length() == 0) return;
+            boolean isOfUser = !isDefault && names.keySet().equals(Set.of(ClientQuotaEntity.USER));
+            if (text.length() == 0 || (isOfUser && scopes.areOfPlatform(quotas))) return;
             findings.add(
                     "client-quota",
                     String.join("+", names.keySet()),

@@ -24,6 +24,13 @@ public final class Scopes {
         return team.isEmpty() ? isFirst : snapshots.stream().anyMatch(own -> own.state.settings.team.equals(team));
     }
 
+    /** True for the quotas of the platform's own clients, whose entries are not named after their users. */
+    boolean areOfPlatform(Map<String, Double> quotas) {
+        return snapshots.stream()
+                .flatMap(own -> own.state.users.values().stream())
+                .anyMatch(user -> user.principalFrom != null && quotas.equals(user.quotas));
+    }
+
     /** Returns a declared entry, or null. */
     <T> T find(Function<State, Map<String, T>> section, String name) {
         return snapshots.stream()

@@ -56,6 +56,19 @@ class ByHandTest {
                 found());
     }
 
+    @Test
+    void theQuotasOfThePlatformsOwnClientsAreDeclared() {
+        State state = new State();
+        User own = state.users.computeIfAbsent("in Secret logins, key connect", name -> new User());
+        own.principalFrom = new User.Identity();
+        own.quotas = Map.of("producer_byte_rate", 10.0);
+        Access.judgeQuotas(
+                Map.of(entity("user", "connect"), own.quotas, entity("user", "ann"), Map.of("producer_byte_rate", 9.0)),
+                new Scopes(List.of(new Snapshot(state, null, 0, true)), true),
+                findings);
+        assertEquals(List.of("client-quota: user ann: producer_byte_rate=9"), found());
+    }
+
     private static ConfigEntry dynamic(String name, String value, String ofFile, ConfigSource source) throws Exception {
         var synonym = ConfigSynonym.class.getDeclaredConstructor(String.class, String.class, ConfigSource.class);
         synonym.setAccessible(true);
