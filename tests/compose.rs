@@ -107,3 +107,12 @@ fn a_no_break_space_is_named() {
     let run = Folder::with(&[("values.yaml", "name:\u{a0}orders\n")]).run(&["render", "-f", "values.yaml"]);
     assert!(run.code == 2 && run.stderr.contains("no-break space (U+00A0)"), "{}", run.stderr);
 }
+
+#[test]
+fn the_help_for_the_prefix_of_another_image_names_the_variables() {
+    let file = compose(|_, _| None);
+    let folder = Folder::with(&[("compose.yaml", &file.replace("KAFKA_CONTROLLER_", "KAFKA_CFG_CONTROLLER_"))]);
+    let said = folder.run(&["lint", "compose.yaml"]).stdout;
+    assert_eq!(said.matches("remove `CFG_` from the name").count(), 2, "{said}");
+    assert!(said.contains("rename the other variables"), "{said}");
+}

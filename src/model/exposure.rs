@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use kube_verdict::source::{Findings, excerpt};
 use serde_json::Value;
 
-use super::resolved::{Audience, Context, Instance};
+use super::resolved::{Audience, Context, Instance, InstancePlan};
 use super::security::SecurityMode;
 
 /// Who can connect, by the IP ranges that are admitted.
@@ -147,9 +147,24 @@ pub(super) fn check_patches(context: &Context, findings: &mut Findings) {
         context.values.patches.iter().enumerate().filter(|_| context.values.security.mode != SecurityMode::Strict)
     {
         if let Some(field) = patch.merge.iter().chain(&patch.json).find_map(|part| opening("", part)) {
-            let sentence = format!("with `{field}`, clients outside the cluster reach ports that may have no login");
-            let fix = "use `expose` of the component or of a listener in its place, or set `security.mode: strict`";
-            context.warning(findings, "open-interface", &["patches", &number.to_string()], sentence, fix);
+            warn_of_opening(context, &["patches", &number.to_string()], field, findings);
         }
     }
+}
+
+/// Warns of a further container with a port of the node. All containers of a pod share their ports.
+pub(super) fn check_sidecars(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
+    let workload = plan.workload;
+    for (key, containers) in [("sidecars", &workload.sidecars), ("initContainers", &workload.init_containers)] {
+        let open = containers.iter().filter(|(_, container)| opening("", &container["ports"]).is_some());
+        for (name, _) in open.filter(|_| context.values.security.mode != SecurityMode::Strict) {
+            warn_of_opening(context, &[&plan.section[..], &[key, name]].concat(), "hostPort", findings);
+        }
+    }
+}
+
+fn warn_of_opening(context: &Context, path: &[&str], field: &str, findings: &mut Findings) {
+    let sentence = format!("with `{field}`, clients outside the cluster reach ports that may have no login");
+    let fix = "use `expose` of the component or of a listener in its place, or set `security.mode: strict`";
+    context.warning(findings, "open-interface", path, sentence, fix);
 }

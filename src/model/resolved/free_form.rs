@@ -7,6 +7,7 @@ use crate::model::part::format::WRITE_LABEL;
 
 /// Reports mistakes in free-form settings that would otherwise be lost silently in the pod.
 pub fn check(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
+    crate::model::exposure::check_sidecars(context, plan, findings);
     let workload = plan.workload;
     let mut error = |path: &[&str], rule: &'static str, sentence: String, fix: &str| {
         context.error(findings, rule, &[&plan.section[..], path].concat(), sentence, fix);

@@ -1,5 +1,6 @@
-//! Variables that Confluent's images turn into properties. Here, a server reads a file instead.
+//! Variables that Confluent's images turn into properties, or that a shell would replace. Here, a server reads a file as it is.
 
+use indexmap::IndexMap;
 use kafka_verdict::lint::meant_property;
 use kafka_verdict::properties::of_variable;
 use kube_verdict::source::{Findings, excerpt};
@@ -53,6 +54,7 @@ pub(crate) fn report(context: &Context, plan: &InstancePlan, name: &str, fix: St
 
 /// Derived properties have been reported before, with their keys.
 pub(super) fn check(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
+    check_unreplaced(context, &plan.section, &plan.workload.config, findings);
     for (name, property) in meant(context, plan) {
         let variable = &plan.workload.env[name];
         let is_secret = variable.value_from.as_ref().is_some_and(|from| from.get("secretKeyRef").is_some())
@@ -64,5 +66,30 @@ pub(super) fn check(context: &Context, plan: &InstancePlan, findings: &mut Findi
         if let Some((_, key)) = LOGGING.iter().find(|(end, _)| name.ends_with(end)) {
             report(context, plan, name, format!("set `{key}`"), findings);
         }
+    }
+}
+
+/// Returns the first `${NAME}` or `$(NAME)` of a text. Connectors have placeholders of their own, in small letters.
+fn shell_variable(text: &str) -> Option<&str> {
+    text.match_indices('$').find_map(|(at, _)| {
+        let inside = text[at + 1..].strip_prefix(['{', '('])?;
+        let after = inside.trim_start_matches(|c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_');
+        let is_name = inside.starts_with(|c: char| c.is_ascii_uppercase()) && after.starts_with(['}', ')']);
+        is_name.then(|| &text[at..=text.len() - after.len()])
+    })
+}
+
+/// Warns of variables in the `config` of a server or a connector at `path`.
+pub(crate) fn check_unreplaced(
+    context: &Context,
+    path: &[&str],
+    config: &IndexMap<String, String>,
+    findings: &mut Findings,
+) {
+    for (property, variable) in config.iter().filter_map(|(name, value)| Some((name, shell_variable(value)?))) {
+        let sentence = format!("`{}` stays as this text, because no shell reads `config`", excerpt(variable));
+        let fix =
+            "write its value, or move the property to `configFromSecrets: { PROPERTY: { secret: NAME, key: KEY } }`";
+        context.warning(findings, "config-provider", &[path, &["config", property]].concat(), sentence, fix);
     }
 }

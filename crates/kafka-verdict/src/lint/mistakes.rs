@@ -37,6 +37,13 @@ pub fn found(source: &Arc<Source>, configuration: &Configuration) -> Vec<Found> 
             Some(misread) => misread,
             None => own()?,
         };
+        let mistake = match mistake.rule {
+            "unknown-property" if configuration.is_of_image && setting.name.starts_with("cfg.") => Mistake {
+                fix: "remove `CFG_` from the name of the variable: only Bitnami's images take it".to_owned(),
+                ..mistake
+            },
+            _ => mistake,
+        };
         let place = setting.span.place(source);
         let place = if mistake.is_secret { place.without_text() } else { place };
         let finding = mistake.finding(&setting.name).at(&place);

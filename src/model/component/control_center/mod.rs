@@ -24,6 +24,7 @@ use crate::model::resolved::{
     Context, DEPLOYMENT, Files, Handler, HttpSecurity, Instance, InstancePlan, Java, NamedPort, check_resources,
 };
 use crate::model::section::Edition;
+use crate::model::security::SecurityMode;
 
 /// The entry in the list of components.
 pub const COMPONENT: Component = Component {
@@ -102,10 +103,17 @@ fn check_version(context: &Context, version: &PlatformVersion, findings: &mut Fi
 fn check_logins(context: &Context, findings: &mut Findings) {
     let of_connect: &[&str] =
         if context.values.connect.enabled { &["connect", "authentication"] } else { &["external", "connect", "login"] };
-    for (path, servers) in [(of_connect, &context.facts.connect), (&["ksql", "authentication"], &context.facts.ksql)] {
+    let (connect, ksql) = (&context.values.connect, &context.values.ksql);
+    for (path, servers, is_exposed) in [
+        (of_connect, &context.facts.connect, !connect.expose.ways().is_empty()),
+        (&["ksql", "authentication"], &context.facts.ksql, !ksql.expose.ways().is_empty()),
+    ] {
         if servers.iter().any(|(_, server)| server.needs_login) {
             let sentence = "Control Center cannot authenticate here, so it will not show this cluster";
-            let fix = "remove it and limit access with `networkPolicy`, or do without this page";
+            let fix = match is_exposed || context.values.security.mode == SecurityMode::Strict {
+                true => "keep the login and do without this page, or set `controlCenter.enabled: false`",
+                false => "remove it and limit access with `networkPolicy`, or do without this page",
+            };
             context.warning(findings, "control-center-login", path, sentence, fix);
         }
     }

@@ -32,6 +32,9 @@ const RANGES: [&str; 6] = [
     "/ip_whitelist",
 ];
 
+/// Parts of the paths that need no login.
+const WITHOUT_DATA: [&str; 6] = ["health", "/info", "/metadata", "metrics", "openapi", "swagger"];
+
 /// True for the name of a middleware, a plugin or a class that checks logins.
 fn names_login(text: &str) -> bool {
     let text = text.to_lowercase();
@@ -62,11 +65,12 @@ fn says(workload: &Workload, end: &str, is_it: impl Fn(&str) -> bool) -> bool {
 /// True if the server itself refuses strangers.
 fn has_login(workload: &Workload, instance: &Instance) -> bool {
     let is_off = |value: &str| value.is_empty() || value.eq_ignore_ascii_case("none");
-    let skips_all = |paths: &str| paths.split(',').any(|path| ["*", "/*", "/**"].contains(&path.trim()));
+    let has_data = |path: &str| !["", "/"].contains(&path) && !WITHOUT_DATA.iter().any(|part| path.contains(part));
+    let skips_data = |paths: &str| paths.split(',').map(str::trim).any(has_data);
     // The user's `config` replaces what `authentication` sets.
     let is_undone = workload.config.iter().any(|(name, value)| {
         name.ends_with("authentication.method") && is_off(value.trim())
-            || name.ends_with("authentication.skip.paths") && skips_all(value)
+            || name.ends_with("authentication.skip.paths") && skips_data(value)
     });
     let has_users = instance.storage.volumes.iter().any(|volume| volume["name"] == "users")
         && !workload.config.contains_key("rest.extension.classes");

@@ -94,6 +94,7 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
         }
         super::mirrors::check(context, &path, connector, findings);
         super::classes::check(context, &path, connector, findings);
+        crate::model::resolved::variables::check_unreplaced(context, &path, &connector.config, findings);
         if connector.restart_on_failure && !context.values.provisioning.watcher.enabled {
             let (path, fix) =
                 ([&path[..], &["restartOnFailure"]].concat(), "remove `provisioning.watcher.enabled: false`");

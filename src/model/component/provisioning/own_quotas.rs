@@ -49,6 +49,12 @@ pub(super) fn check(context: &Context, findings: &mut Findings) {
         let path = ["provisioning", "platformQuotas"];
         return context.warning(findings, "unused-quota", &path, sentence, "set `security.mode: strict`, or remove it");
     }
+    for (name, key, [_, least], ample) in NEEDS {
+        if exempt[0].get(name).and_then(Value::as_u64).is_some_and(|limit| limit < least) {
+            let (path, fix) = (["provisioning", "platformQuotas", key], format!("write `{ample}`"));
+            context.warning(findings, "platform-quota", &path, "even the Jobs need more than this", fix);
+        }
+    }
     let defaults: [(&[&str], Map<String, Value>); 2] =
         [(&["users", ALL, "quotas"], of_user(ALL)), (&[SECTION, ALL], wanted(values.client_quotas.get(ALL)))];
     for (path, limits) in defaults {

@@ -105,7 +105,8 @@ fn check_each(context: &Context, findings: &mut Findings) {
                 "remove the quotas or the plugin, unless the plugin reads them",
             );
         }
-        for (name, key, least) in LEAST {
+        // The platform's clients need more, which `platform-quota` says.
+        for (name, key, least) in LEAST.into_iter().filter(|_| path[0] != "provisioning") {
             let Some(limit) = wanted.get(name).and_then(Value::as_u64).filter(|limit| *limit < least) else { continue };
             let (sentence, fix) = match name {
                 "request_percentage" => (

@@ -5,6 +5,7 @@ use std::path::Path;
 use kube_verdict::pod::items;
 
 use crate::change::words::quoted;
+use crate::dialect::cpgen;
 use crate::judge::images::is_original;
 use crate::judge::{Fault, found, is_unknown, when};
 use crate::platform::process::{Origin, Process, Program};
@@ -84,8 +85,11 @@ fn of_server<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
 /// Only the worker replaces `${PROVIDER:...}`.
 pub fn of_connector<'o>(process: &Process<'o>, worker: &Process) -> Option<Fault<'o>> {
     const PROVIDERS: &str = "config.providers";
+    // Other names may be placeholders of the connector, such as `${date:now}`.
+    const USUAL: [&str; 11] =
+        ["aws", "azure", "dir", "directory", "env", "file", "gcp", "keyvault", "securepass", "ssm", "vault"];
     let is_missing = |name: &&str| {
-        ["file", "dir", "directory", "env", "secrets", "vault"].contains(name)
+        (USUAL.contains(name) || name.starts_with("secret") || name.starts_with("configmap"))
             && worker.list(PROVIDERS).all(|own| own != *name)
     };
     let (property, name) =
@@ -97,7 +101,10 @@ pub fn of_connector<'o>(process: &Process<'o>, worker: &Process) -> Option<Fault
         })?;
     let sentence =
         format!("{} keeps the text `${{{name}:...}}`, because the worker has no such provider", quoted(property));
-    let fix = format!("add `{name}` to `{PROVIDERS}` of the worker, and set `{PROVIDERS}.{name}.class`");
+    let usual = format!("add `{name}` to `{PROVIDERS}` of the worker, and set `{PROVIDERS}.{name}.class`");
+    let fix = cpgen::fix(worker, &usual, |section| {
+        format!("name a Secret in the connector's `configFromSecrets`, or {usual}, in `{section}.config`")
+    });
     Some(process.harms("config-provider", property, sentence, fix))
 }
 
@@ -121,5 +128,6 @@ pub fn variable<'o>(process: &Process<'o>, worker: &Process) -> Option<Fault<'o>
     let (property, name) = references(process, "env")
         .find(|(_, name)| is_provided && !name.is_empty() && *name != "HOSTNAME" && is_missing(name))?;
     let sentence = format!("{} has no variable {}", worker.id.name, quoted(name));
-    Some(process.harms("config-provider", property, sentence, "add it to the workers"))
+    let fix = cpgen::fix(worker, "add it to the workers", |section| format!("add it to `{section}.env`"));
+    Some(process.harms("config-provider", property, sentence, fix))
 }

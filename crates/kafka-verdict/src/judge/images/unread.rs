@@ -141,7 +141,7 @@ fn other_prefix<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     if process.program != Program::Kafka || !is_bitnami && process.vendor == Vendor::Other {
         return None;
     }
-    let wrong = process.variables.keys().filter_map(|name| {
+    let mut wrong = process.variables.keys().filter_map(|name| {
         let rest = name.strip_prefix("KAFKA_")?;
         let bare = rest.strip_prefix(OTHER);
         let right = if is_bitnami { format!("KAFKA_{OTHER}{rest}") } else { format!("KAFKA_{}", bare?) };
@@ -153,9 +153,10 @@ fn other_prefix<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         (is_wrong && is_known()).then_some((name, right))
     });
     const LAST: Version = Version { major: 3, minor: 9 };
-    let (name, right) = wrong.take(1).next()?;
+    let (name, right) = wrong.next()?;
+    let others = if wrong.next().is_some() { ", and rename the other variables for properties likewise" } else { "" };
     let sentence = format!("`{name}` has no effect in this image");
-    Some(process.warns("variable-prefix", At::Variable(name.clone()), sentence, format!("call it `{right}`")))
+    Some(process.warns("variable-prefix", At::Variable(name.clone()), sentence, format!("call it `{right}`{others}")))
 }
 
 fn heap<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
