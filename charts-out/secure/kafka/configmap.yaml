@@ -175,4 +175,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "6c708fad60d84cb892d2f025b2878ddb"
+  checksum: "27e17cc6be8945d5aad80a5b024ece1c"

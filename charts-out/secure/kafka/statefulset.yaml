@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "6c708fad60d84cb892d2f025b2878ddb"
+        cpgen.dev/config-checksum: "27e17cc6be8945d5aad80a5b024ece1c"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -204,4 +204,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "855381a4b896e2e6b0a172dba9e5ece1"
+  checksum: "35143e7f4017462b17c23b394ebd8886"

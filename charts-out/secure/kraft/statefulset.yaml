@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "855381a4b896e2e6b0a172dba9e5ece1"
+        cpgen.dev/config-checksum: "35143e7f4017462b17c23b394ebd8886"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

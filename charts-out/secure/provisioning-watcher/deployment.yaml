@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "6b50399ae5bfa901fab146b942dc7ed3"
+        cpgen.dev/config-checksum: "3d97c9fab577096c44f1ae1e63e73dfe"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-079c34b9f8
+  name: orders-provisioning-82284a3af2
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: d1edb7dbcc8db89e05876cac40e354e4
+        cpgen.dev/config-checksum: "5fcdf23708f0776dabafb3ce60e548a8"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "10f48fd4bc19b0fbba624461f46886c7"
+        cpgen.dev/config-checksum: e24b1ee5e209530dd4b26b317535022b
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false

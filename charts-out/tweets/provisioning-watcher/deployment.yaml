@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "6eda9652760dbc9604201b4c00e61535"
+        cpgen.dev/config-checksum: d0399294f67d517031afbd8d1b94fc85
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

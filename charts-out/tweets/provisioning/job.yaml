@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-bfed937254
+  name: tweets-provisioning-729f7cc3b8
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "35395d6cb8488ba54701fa49ac426fd7"
+        cpgen.dev/config-checksum: e0d3844dd3e1e7231fe684888f5f0f9f
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
