@@ -2111,6 +2111,9 @@ provisioning:
     # Deploy it. `false`: a revert and a new password take effect only when a Job runs, and `restartOnFailure`
     # has no effect.
     enabled: true
+    # Deploy it also if the values declare no topic, user or the like, so that `cpgen status` learns of Deny
+    # ACLs, quotas and dynamic properties.
+    always: false
     # CPU and memory.
     resources:
       # Resources that are reserved on the node. The memory request defaults to the limit.

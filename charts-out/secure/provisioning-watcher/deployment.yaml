@@ -87,6 +87,8 @@ spec:
           value: "-Xms192m -Xmx192m"
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
+        - name: CPGEN_STORES
+          value: schema-registry=_schemas connect=orders-connect-configs connect=orders-connect-offsets connect=orders-connect-status
         - name: HOSTNAME
           valueFrom:
             fieldRef:

@@ -66,14 +66,14 @@ data:
       ((${#absent[@]} == 0 || others - ${#absent[@]} > (others + 1) / 2)) || printf '%s\n' "${absent[@]}"
     }
 
-    # is_voting HOST PORT: whether the controller there knows a leader, and has the metadata that this one has.
+    # is_voting HOST PORT: whether the controller there knows a leader, and lacks at most 60 records of this one's metadata.
     is_voting() {
       local own theirs leader end=kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0
       is_open "$1" "$2" || return 1
       [[ -n ${CPGEN_JOLOKIA_PORT:-} && ! -e /tmp/without-jolokia ]] || return 0
       own=$(value 127.0.0.1 "$end") || own=0
       leader=$(value "$1" kafka.server:type=raft-metrics current-leader) && theirs=$(value "$1" "$end") &&
-        ((leader >= 0 && theirs >= own))
+        ((leader >= 0 && theirs >= own - 60))
     }
 
     # hold PORT CHECK [OTHER]: waits until the quorum can do without this member, and OTHER prints no reason to wait. One whose PORT is

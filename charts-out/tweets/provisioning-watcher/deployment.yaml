@@ -65,6 +65,8 @@ spec:
           value: "-Xms192m -Xmx192m"
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
+        - name: CPGEN_STORES
+          value: connect=tweets-connect-configs connect=tweets-connect-offsets connect=tweets-connect-status
         - name: HOSTNAME
           valueFrom:
             fieldRef:
