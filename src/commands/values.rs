@@ -11,7 +11,7 @@ use crate::cli::Input;
 use crate::model::defaults;
 use crate::passwords::without_secrets;
 use crate::render::Templates;
-use crate::values::Tree;
+use crate::values::{Node, Tree};
 
 /// True if most lines without indentation begin with a top-level key of cpgen's values, and the sections have keys of cpgen
 /// too: other programs also have a section `kafka`.
@@ -20,7 +20,26 @@ pub fn is_values(source: &Source) -> bool {
     let keys = keys.map(|line| line.split_once(':').map_or("", |(key, _)| key)).filter(|key| !key.starts_with("name"));
     let is_known = keys.map(|key| defaults().get(&[key]).is_some());
     let (known, unknown): (Vec<bool>, Vec<bool>) = is_known.partition(|known| *known);
-    known.len() > unknown.len() && has_own_key(source) && !is_of_other(source)
+    known.len() > unknown.len() && has_own_key(source) && !is_of_other(source) && !is_of_application(source)
+}
+
+/// True for the settings of an application: by the file names of Spring, Quarkus and Micronaut, or by a `kafka` that describes a client.
+fn is_of_application(source: &Source) -> bool {
+    const OF_CLIENTS: [&str; 6] = ["bootstrap", "clientid", "consumer", "groupid", "producer", "streams"];
+    let file = Path::new(&source.name).file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
+    let is_named = ["application", "bootstrap"].contains(&file.split(['-', '.']).next().unwrap_or_default());
+    let is_of_client = |key: &str, node: &Node| match (key, node) {
+        ("config", Node::Map(map)) => !map.is_empty() && map.keys().all(|key| !key.contains('.') && key != "listeners"),
+        ("topics", Node::Map(map)) => map.values().any(|topic| matches!(topic.value.node, Node::Scalar { .. })),
+        ("brokers", Node::List(_)) => true,
+        _ => OF_CLIENTS.iter().any(|start| key.to_lowercase().replace(['-', '_', '.'], "").starts_with(start)),
+    };
+    let has_client = || {
+        let tree = crate::values::parse(&Source::new("", source.text.as_str())).ok();
+        let kafka = tree.as_ref().and_then(|tree| tree.get(&["kafka"])).map(|kafka| &kafka.node);
+        matches!(kafka, Some(Node::Map(map)) if map.iter().any(|(key, entry)| is_of_client(key, &entry.value.node)))
+    };
+    !source.text.lines().any(|line| line.starts_with("name:")) && (is_named || has_client())
 }
 
 /// True for Compose files without `services` and for values of charts: a section such as `kafka` has one of their keys, and

@@ -149,3 +149,10 @@ fn the_default_release_gets_no_rack_and_a_plan_to_version_8() {
     let planned = folder.run(&["plan", "change", "old.yaml", "new.yaml"]);
     assert!(planned.code == 0 && planned.stderr.contains("new-platform"), "{}{}", planned.stdout, planned.stderr);
 }
+
+#[test]
+fn a_chart_that_is_turned_off_asks_for_nothing() {
+    let folder = Folder::with(&[("old.yaml", "cp-ksql-server: { enabled: false, imageTag: 5.5.0 }")]);
+    let run = folder.run(&["import", "cp-helm-charts", "old.yaml", "--release", "rel", "--strict"]);
+    assert!(run.code == 0 && run.stderr.contains("the chart is turned off"), "{}", run.stderr);
+}

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "18cbb70b0aa251fa76fcaf05c0384c15"
+        cpgen.dev/config-checksum: "3d97c9fab577096c44f1ae1e63e73dfe"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-da843de415
+  name: orders-provisioning-82284a3af2
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "5cd766e76d26a2a2c1315d0c01e49ae0"
+        cpgen.dev/config-checksum: "5fcdf23708f0776dabafb3ce60e548a8"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

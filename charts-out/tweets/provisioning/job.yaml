@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-d57ce20ccf
+  name: tweets-provisioning-729f7cc3b8
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "2fa5f832d64466aabe186835c8c84a53"
+        cpgen.dev/config-checksum: e0d3844dd3e1e7231fe684888f5f0f9f
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -12,6 +12,7 @@ mod kept;
 mod mirrors;
 mod offsets;
 mod old_brokers;
+mod own_quotas;
 mod quotas;
 mod schemas;
 mod servers;
@@ -88,6 +89,9 @@ component! {
     record_topic: Option<String> = None,
     /// What happens if a team grants access outside its prefixes.
     foreign_grants: ForeignGrants = ForeignGrants::Warn,
+    /// Quotas of the users that the platform's own servers, mirrors and Jobs log in as. They exempt these from the defaults in
+    /// `users` and `clientQuotas`. Unset: their quotas stay as they are.
+    platform_quotas: Option<Quotas> = None,
     /// The pod that applies a revert of the values, and a new password in a Secret.
     watcher: Watcher = Watcher::default(),
 }
@@ -133,6 +137,7 @@ fn first_section(context: &Context, scope: &Scope) -> Option<&'static str> {
 
 fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     let scopes = if context.values.provisioning.enabled { Scope::all(context.values) } else { Vec::new() };
+    offsets::check_job(context, findings);
     teams::check(context, &scopes, findings);
     let busy = || scopes.iter().filter_map(|scope| Some((scope, first_section(context, scope)?)));
     let Some((first, section)) = busy().next() else { return Vec::new() };
@@ -153,6 +158,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     old_brokers::check(context, findings);
     groups::check(context, findings);
     quotas::check(context, findings);
+    own_quotas::check(context, findings);
     check_record(context, findings);
     check_throttle(context, &["provisioning", "moveThrottle"], &context.values.provisioning.move_throttle, findings);
     let shared = job::Shared {

@@ -36,6 +36,8 @@ final class ConnectorsTest {
     private volatile String connectorState = "PAUSED";
     private volatile String taskState = "RUNNING";
     private volatile boolean isBeforeKafka3;
+    private volatile boolean exists = true;
+    private boolean isAbsent;
     private FakeKafka kafka = new FakeKafka();
     private HttpServer server;
     private long clock;
@@ -48,6 +50,7 @@ final class ConnectorsTest {
             String verb = exchange.getRequestURI().getPath().replaceAll(".*/", "");
             boolean isOfTask = exchange.getRequestURI().getPath().contains("/tasks/0/");
             if (!exchange.getRequestMethod().equals("GET")) changes.add(isOfTask ? verb + " task" : verb);
+            if (verb.equals("a") && exchange.getRequestMethod().equals("DELETE")) exists = false;
             if (verb.equals("stop")) connectorState = "STOPPED";
             if (verb.equals("pause")) connectorState = "PAUSED";
             Object status = Map.of(
@@ -62,7 +65,7 @@ final class ConnectorsTest {
                 exchange.sendResponseHeaders(204, -1);
             } else {
                 exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody().write(Json.text(verb.equals("status") ? status : all).getBytes(UTF_8));
+                exchange.getResponseBody().write(Json.text(verb.equals("status") ? status : exists ? all : Map.of()).getBytes(UTF_8));
             }
             exchange.close();
         });
@@ -78,6 +81,7 @@ final class ConnectorsTest {
         Connector connector = new Connector();
         connector.server = "main";
         connector.state = "paused";
+        connector.absent = isAbsent;
         if (requestId != null) {
             connector.offsets = new Connector.OffsetRequest();
             connector.offsets.id = requestId;
@@ -85,6 +89,7 @@ final class ConnectorsTest {
         Endpoint endpoint = new Endpoint();
         endpoint.url = "http://127.0.0.1:" + server.getAddress().getPort();
         State state = new State();
+        state.settings.maxDeletions = 1;
         state.connect.put("main", endpoint);
         state.connectors.put("a", connector);
         state.state = Json.checksum(state);
@@ -160,7 +165,7 @@ final class ConnectorsTest {
     void offsetsNeverChangeAgainAfterTheConnectorHasGoneOn() throws Exception {
         for (String next : List.of("retry", "revert", "resume")) {
             int writes = 0;
-            for (; isKilledAfter(writes); writes++) {
+            for (; isKilledAfter(writes, false); writes++) {
                 if (next.equals("revert")) apply(null);
                 if (next.equals("resume")) {
                     connectorState = "PAUSED";
@@ -175,9 +180,35 @@ final class ConnectorsTest {
         }
     }
 
-    private boolean isKilledAfter(int writes) throws Exception {
-        kafka = new FakeKafka();
+    @Test
+    void aConnectorGoesOnlyAfterItsOffsetsWhereverTheJobIsKilled() throws Exception {
+        int writes = 0;
+        for (; isKilledAfter(writes, true); writes++) {
+            apply("first");
+            String history = String.join(" ", changes);
+            assertTrue(history.matches("stop( offsets)+ a"), writes + " writes: " + history);
+        }
+        assertTrue(writes > 5);
+        kafka.writesLeft = -1;
+        // A new connector of that name keeps its offsets when a revert brings the request back.
+        exists = true;
+        isAbsent = false;
         apply(null);
+        changes.clear();
+        isAbsent = true;
+        apply("first");
+        assertEquals(List.of("a"), changes);
+        Pod late = job("second");
+        assertFalse(late.finish());
+        assertTrue(late.lines.get(0).contains("it does not exist"), late.lines::toString);
+    }
+
+    private boolean isKilledAfter(int writes, boolean goes) throws Exception {
+        kafka = new FakeKafka();
+        exists = true;
+        isAbsent = false;
+        apply(null);
+        isAbsent = goes;
         changes.clear();
         kafka.writesLeft = writes;
         try {
