@@ -9,6 +9,7 @@ mod approval;
 mod backup;
 mod bitnami;
 mod booting;
+mod company;
 mod confluent;
 mod connecting;
 mod documented;
@@ -134,6 +135,7 @@ pub const CASES: &[&[Case]] = &[
     helm::CASES,
     scheduling::CASES,
     applying::CASES,
+    company::CASES,
     booting::CASES,
     watching::CASES,
     alerting::CASES,
