@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "17756f3b6ac94be0e2f953a8a95ad2b7"
+        cpgen.dev/config-checksum: "3d97c9fab577096c44f1ae1e63e73dfe"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

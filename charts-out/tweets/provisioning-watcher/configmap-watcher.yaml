@@ -59,4 +59,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: c2ae3901b0e68ac4b065dc11b93fa01f
+  checksum: d0399294f67d517031afbd8d1b94fc85

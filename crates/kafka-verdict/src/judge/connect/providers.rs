@@ -1,15 +1,51 @@
 //! References such as `${file:PATH:KEY}`, and the config providers that replace them.
 
+use std::path::Path;
+
 use kube_verdict::pod::items;
 
 use crate::change::words::quoted;
+use crate::dialect::cpgen;
 use crate::judge::images::is_original;
-use crate::judge::{Fault, found, when};
+use crate::judge::{Fault, found, is_unknown, when};
 use crate::platform::process::{Origin, Process, Program};
 use crate::platform::{Platform, STRIMZI};
 
 pub fn faults<'o>(process: &Process<'o>, _: &Platform<'o>) -> Vec<Fault<'o>> {
-    found([when(matches!(process.program, Program::Kafka | Program::Connect), || of_server(process))])
+    let is_server = !matches!(process.program, Program::ZooKeeper | Program::Client);
+    found([when(is_server, || of_server(process)).or_else(|| form(process, process))])
+}
+
+/// Finds a reference that one of Kafka's own providers cannot resolve. `owner` has the providers.
+pub fn form<'o>(process: &Process<'o>, owner: &Process) -> Option<Fault<'o>> {
+    let judge = |reference: &str| {
+        // `ConfigTransformer` reads `PROVIDER:[PATH:]KEY`.
+        let (name, rest) = reference.split_once('}')?.0.split_once(':').filter(|(_, rest)| !rest.contains('$'))?;
+        let (path, key) = rest.split_once(':').unwrap_or(("", rest));
+        let class = owner.get(&format!("config.providers.{name}.class"))?;
+        let allowed = format!("config.providers.{name}.param.allowed.paths");
+        let is_allowed = |folder: &str| is_unknown(folder) || Path::new(path).starts_with(folder);
+        let needs = |form: &str| {
+            Some((format!("the provider {} needs another form", quoted(name)), format!("write `${{{name}:{form}}}`")))
+        };
+        match class.strip_prefix("org.apache.kafka.common.config.provider.")? {
+            "EnvVarConfigProvider" if !path.is_empty() || key.is_empty() || key.trim() != key => needs("VARIABLE"),
+            "EnvVarConfigProvider" => None,
+            "DirectoryConfigProvider" if path.is_empty() || key.is_empty() || key.contains(['/', ':', ' ']) => {
+                needs("FOLDER:FILE")
+            }
+            "FileConfigProvider" if path.is_empty() || path.ends_with('/') || key.is_empty() => needs("FILE:PROPERTY"),
+            _ if owner.get(&allowed).is_some() && !owner.list(&allowed).take(100).any(is_allowed) => {
+                Some((format!("the provider may not read {}", quoted(path)), format!("add its folder to `{allowed}`")))
+            }
+            _ => None,
+        }
+    };
+    owner.get("config.providers")?;
+    // In the variables of a container, references have lost their dollar sign.
+    let (property, (why, fix)) =
+        process.properties.iter().find_map(|(name, value)| Some((name, value.split('{').skip(1).find_map(judge)?)))?;
+    Some(process.harms("config-provider", property, format!("{} gets no value: {why}", quoted(property)), fix))
 }
 
 /// Kafka replaces `${file:PATH:KEY}` only if a provider has this name and a class.
@@ -49,8 +85,11 @@ fn of_server<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
 /// Only the worker replaces `${PROVIDER:...}`.
 pub fn of_connector<'o>(process: &Process<'o>, worker: &Process) -> Option<Fault<'o>> {
     const PROVIDERS: &str = "config.providers";
+    // Other names may be placeholders of the connector, such as `${date:now}`.
+    const USUAL: [&str; 11] =
+        ["aws", "azure", "dir", "directory", "env", "file", "gcp", "keyvault", "securepass", "ssm", "vault"];
     let is_missing = |name: &&str| {
-        ["file", "dir", "directory", "env", "secrets", "vault"].contains(name)
+        (USUAL.contains(name) || name.starts_with("secret") || name.starts_with("configmap"))
             && worker.list(PROVIDERS).all(|own| own != *name)
     };
     let (property, name) =
@@ -62,7 +101,10 @@ pub fn of_connector<'o>(process: &Process<'o>, worker: &Process) -> Option<Fault
         })?;
     let sentence =
         format!("{} keeps the text `${{{name}:...}}`, because the worker has no such provider", quoted(property));
-    let fix = format!("add `{name}` to `{PROVIDERS}` of the worker, and set `{PROVIDERS}.{name}.class`");
+    let usual = format!("add `{name}` to `{PROVIDERS}` of the worker, and set `{PROVIDERS}.{name}.class`");
+    let fix = cpgen::fix(worker, &usual, |section| {
+        format!("name a Secret in the connector's `configFromSecrets`, or {usual}, in `{section}.config`")
+    });
     Some(process.harms("config-provider", property, sentence, fix))
 }
 
@@ -86,5 +128,6 @@ pub fn variable<'o>(process: &Process<'o>, worker: &Process) -> Option<Fault<'o>
     let (property, name) = references(process, "env")
         .find(|(_, name)| is_provided && !name.is_empty() && *name != "HOSTNAME" && is_missing(name))?;
     let sentence = format!("{} has no variable {}", worker.id.name, quoted(name));
-    Some(process.harms("config-provider", property, sentence, "add it to the workers"))
+    let fix = cpgen::fix(worker, "add it to the workers", |section| format!("add it to `{section}.env`"));
+    Some(process.harms("config-provider", property, sentence, fix))
 }

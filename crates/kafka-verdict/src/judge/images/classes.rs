@@ -2,6 +2,7 @@
 
 use super::is_original;
 use crate::change::words::quoted;
+use crate::dialect::{cpgen, keys};
 use crate::judge::storage::disks::is_below;
 use crate::judge::{Fault, found};
 use crate::platform::Platform;
@@ -101,7 +102,12 @@ fn reporter<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     let is_community = process.is_community() && !process.has_own_classes();
     let class = process.list(REPORTERS).find(|class| is_community && class.starts_with("io.confluent."))?;
     let sentence = format!("this image has no class {}", quoted(class));
-    Some(process.stops(MISSING, REPORTERS, sentence, "remove it, or take the enterprise edition (`cp-server`)"))
+    Some(process.stops(MISSING, REPORTERS, sentence, or_enterprise(process)))
+}
+
+fn or_enterprise(process: &Process) -> String {
+    let usual = "remove it, or take the enterprise edition (`cp-server`)";
+    cpgen::fix(process, usual, |_| "remove it, or set `platform.edition: enterprise`".to_owned())
 }
 
 /// Only Confluent's enterprise edition has its authorizer.
@@ -109,7 +115,7 @@ fn enterprise_authorizer<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     const CLASS: &str = "authorizer.class.name";
     let is_community = process.is_community() && !process.has_own_classes();
     let class = process.get(CLASS).filter(|class| is_community && class.starts_with("io.confluent."))?;
-    let fix = "remove it, or take the enterprise edition (`cp-server`)";
+    let fix = or_enterprise(process);
     Some(process.harms(MISSING, CLASS, format!("this image has no class {}", quoted(class)), fix))
 }
 
@@ -154,8 +160,9 @@ fn foreign<'o>(process: &Process<'o>) -> Vec<Fault<'o>> {
         let items = process.list(name).take(if is_login { 1 } else { 100 });
         let class = items.filter_map(|item| item.split_whitespace().next()).find(is_foreign)?;
         let sentence = format!("this image has no class {}, and no volume adds jars", quoted(class));
-        let fix = "mount its jars on the class path, or build an image with them";
-        let mut fault = process.harms(MISSING, name, sentence, fix);
+        let usual = "mount its jars on the class path, or build an image with them";
+        let mut fault =
+            process.harms(MISSING, name, sentence, cpgen::fix(process, usual, |_| with_jars(process, name)));
         fault.mistake.is_secret = is_login;
         Some(fault)
     };
@@ -163,4 +170,17 @@ fn foreign<'o>(process: &Process<'o>) -> Vec<Fault<'o>> {
     let mut faults: Vec<Fault> = names.take(100).filter_map(fault).collect();
     faults.retain(|_| is_original(process) && !has_jars(process));
     faults
+}
+
+/// Says which key of cpgen's values adds the class of a property.
+fn with_jars(process: &Process, property: &str) -> String {
+    let is_plugin =
+        property.ends_with(".converter") || property.contains("config.providers") || property.starts_with("rest.");
+    if process.program == Program::Kafka || process.program == Program::Connect && is_plugin {
+        format!("add its jar to `{}`", keys::key(process, "plugins"))
+    } else if property.contains("sasl.") {
+        "move the login to `external.kafka.authentication.custom`, which takes `jars`".to_owned()
+    } else {
+        format!("build an image with its jars, and name it in `{}`", keys::key(process, "image"))
+    }
 }

@@ -4,7 +4,7 @@ use kube_verdict::pod::items;
 
 use super::is_bitnami;
 use crate::change::words::quoted;
-use crate::dialect::bitnami;
+use crate::dialect::{bitnami, cpgen, keys};
 use crate::judge::{At, Fault, found, when};
 use crate::platform::Platform;
 use crate::platform::java::variable;
@@ -36,7 +36,8 @@ const FOREIGN: [(&str, &str); 17] = [
 ];
 
 pub fn faults<'o>(process: &Process<'o>, _: &Platform<'o>) -> Vec<Fault<'o>> {
-    let mut faults = found([when(process.is_container(), || other_prefix(process))]);
+    // In values, `image-settings` names the variables that stand for properties.
+    let mut faults = found([when(process.is_container() && !cpgen::is_rendered(process), || other_prefix(process))]);
     if process.has_known_image() {
         let misnamed =
             if process.program == Program::ZooKeeper { of_zookeeper(process) } else { short_prefix(process) };
@@ -52,7 +53,7 @@ fn ignored<'o>(process: &Process<'o>, name: &str, fix: String) -> Fault<'o> {
 /// Finds options of Java in a variable that the start script does not pass on.
 fn options<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     const OTHERS: [&str; 8] = ["JAVA", "JVM", "KAFKA", "KAFKA_JVM", "KAFKA_JAVA", "CONNECT", "KAFKA_REST", "ZOOKEEPER"];
-    let is_known = process.runs_image() || crate::dialect::cpgen::is_rendered(process);
+    let is_known = process.runs_image() || cpgen::is_rendered(process);
     let is_option = |value: &str| value.contains("-X") || value.contains("-javaagent:");
     let set = process
         .variables
@@ -63,8 +64,10 @@ fn options<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         let end = ends.into_iter().find(|end| OTHERS.iter().any(|start| *name == format!("{start}_{end}")))?;
         let right = variable(process.program, if value.contains("-Xmx") { "HEAP_OPTS" } else { end });
         let is_used = process.variables.values().any(|other| other != value && other.contains(value.as_str()));
+        let setting = if value.contains("-Xmx") { "heap" } else { "jvmOptions" };
+        let own_key = |_: &str| format!("set `{}` in its place", keys::key(process, setting));
         (*name != variable(process.program, end) && !is_used)
-            .then(|| ignored(process, name, format!("call it `{right}`")))
+            .then(|| ignored(process, name, cpgen::fix(process, &format!("call it `{right}`"), own_key)))
     })
 }
 
@@ -138,7 +141,7 @@ fn other_prefix<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     if process.program != Program::Kafka || !is_bitnami && process.vendor == Vendor::Other {
         return None;
     }
-    let wrong = process.variables.keys().filter_map(|name| {
+    let mut wrong = process.variables.keys().filter_map(|name| {
         let rest = name.strip_prefix("KAFKA_")?;
         let bare = rest.strip_prefix(OTHER);
         let right = if is_bitnami { format!("KAFKA_{OTHER}{rest}") } else { format!("KAFKA_{}", bare?) };
@@ -150,17 +153,20 @@ fn other_prefix<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         (is_wrong && is_known()).then_some((name, right))
     });
     const LAST: Version = Version { major: 3, minor: 9 };
-    let (name, right) = wrong.take(1).next()?;
+    let (name, right) = wrong.next()?;
+    let others = if wrong.next().is_some() { ", and rename the other variables for properties likewise" } else { "" };
     let sentence = format!("`{name}` has no effect in this image");
-    Some(process.warns("variable-prefix", At::Variable(name.clone()), sentence, format!("call it `{right}`")))
+    Some(process.warns("variable-prefix", At::Variable(name.clone()), sentence, format!("call it `{right}`{others}")))
 }
 
 fn heap<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     let right = variable(process.program, "HEAP_OPTS");
     // Another start script may pass it on, and that of Control Center is not public.
     let is_known = process.vendor == Vendor::Confluent && process.program != Program::ControlCenter;
-    let is_wrong = is_known && process.runs_image() && !process.variables.contains_key(&right);
-    let wrong = process.variables.keys().find(|name| is_wrong && name.ends_with("_HEAP_OPTS"))?;
+    let is_usual = process.runs_image() || cpgen::is_rendered(process) && process.program != Program::Client;
+    let is_wrong = is_known && is_usual && !process.variables.contains_key(&right);
+    let mut names = process.variables.keys().filter(|name| *name != cpgen::HEAP_OPTIONS);
+    let wrong = names.find(|name| is_wrong && name.ends_with("_HEAP_OPTS"))?;
     let sentence = format!("`{wrong}` has no effect in this image");
     Some(process.warns("heap-variable", At::Variable(wrong.clone()), sentence, format!("call it `{right}`")))
 }
@@ -168,8 +174,9 @@ fn heap<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
 fn foreign<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     let is_set = |name: &str| process.variables.get(name).is_some_and(|value| !value.is_empty());
     let is_replaced = |fix: &str| fix.strip_prefix("set `").and_then(|rest| rest.strip_suffix('`')).is_some_and(is_set);
-    let is_usual = process.knows_variables || crate::dialect::cpgen::is_rendered(process);
+    let is_usual = process.knows_variables || cpgen::is_rendered(process);
     let (name, fix) = FOREIGN.into_iter().find(|(name, fix)| is_usual && is_set(name) && !is_replaced(fix))?;
     let sentence = format!("`{name}` has no effect: it belongs to the image of another maker");
+    let fix = cpgen::fix(process, fix, |section| format!("remove it: `cpgen explain {section}` lists the settings"));
     Some(process.warns("ignored-variable", At::Variable(name.to_owned()), sentence, fix))
 }

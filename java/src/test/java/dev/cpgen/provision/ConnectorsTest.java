@@ -35,6 +35,9 @@ final class ConnectorsTest {
 
     private volatile String connectorState = "PAUSED";
     private volatile String taskState = "RUNNING";
+    private volatile boolean isBeforeKafka3;
+    private volatile boolean exists = true;
+    private boolean isAbsent;
     private FakeKafka kafka = new FakeKafka();
     private HttpServer server;
     private long clock;
@@ -45,19 +48,25 @@ final class ConnectorsTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             String verb = exchange.getRequestURI().getPath().replaceAll(".*/", "");
-            if (!exchange.getRequestMethod().equals("GET")) changes.add(verb);
+            boolean isOfTask = exchange.getRequestURI().getPath().contains("/tasks/0/");
+            if (!exchange.getRequestMethod().equals("GET")) changes.add(isOfTask ? verb + " task" : verb);
+            if (verb.equals("a") && exchange.getRequestMethod().equals("DELETE")) exists = false;
             if (verb.equals("stop")) connectorState = "STOPPED";
             if (verb.equals("pause")) connectorState = "PAUSED";
             Object status = Map.of(
                     "connector",
                     Map.of("state", connectorState),
                     "tasks",
-                    List.of(Map.of("state", taskState, "trace", TRACE)));
+                    List.of(Map.of("id", 0, "state", taskState, "trace", TRACE)));
             Object all = Map.of("a", Map.of("info", Map.of("config", Map.of("name", "a")), "status", status));
             // Each Job has its own client. Beyond 200 idle connections, this server would close them without a word.
             exchange.getResponseHeaders().set("Connection", "close");
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(Json.text(all).getBytes(UTF_8));
+            if (isBeforeKafka3 && verb.equals("restart")) {
+                exchange.sendResponseHeaders(204, -1);
+            } else {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(Json.text(verb.equals("status") ? status : exists ? all : Map.of()).getBytes(UTF_8));
+            }
             exchange.close();
         });
         server.start();
@@ -72,6 +81,7 @@ final class ConnectorsTest {
         Connector connector = new Connector();
         connector.server = "main";
         connector.state = "paused";
+        connector.absent = isAbsent;
         if (requestId != null) {
             connector.offsets = new Connector.OffsetRequest();
             connector.offsets.id = requestId;
@@ -79,6 +89,7 @@ final class ConnectorsTest {
         Endpoint endpoint = new Endpoint();
         endpoint.url = "http://127.0.0.1:" + server.getAddress().getPort();
         State state = new State();
+        state.settings.maxDeletions = 1;
         state.connect.put("main", endpoint);
         state.connectors.put("a", connector);
         state.state = Json.checksum(state);
@@ -111,6 +122,20 @@ final class ConnectorsTest {
     }
 
     @Test
+    void anOldConnectRestartsEachFailedTask() throws Exception {
+        isBeforeKafka3 = true;
+        connectorState = "RUNNING";
+        taskState = "FAILED";
+        State state = values(null).state;
+        state.connectors.get("a").state = "running";
+        state.connectors.get("a").restartOnFailure = true;
+        Restarts restarts = new Restarts(line -> {});
+        restarts.follow(List.of(state));
+        restarts.check(Duration.ZERO);
+        assertEquals(List.of("restart", "restart task"), changes);
+    }
+
+    @Test
     void anIdRunsOnceAlsoAfterARevertAndWithTwoJobs() throws Exception {
         apply(null);
         List<Pod> both = List.of(job("first"), job("first"));
@@ -140,7 +165,7 @@ final class ConnectorsTest {
     void offsetsNeverChangeAgainAfterTheConnectorHasGoneOn() throws Exception {
         for (String next : List.of("retry", "revert", "resume")) {
             int writes = 0;
-            for (; isKilledAfter(writes); writes++) {
+            for (; isKilledAfter(writes, false); writes++) {
                 if (next.equals("revert")) apply(null);
                 if (next.equals("resume")) {
                     connectorState = "PAUSED";
@@ -155,9 +180,35 @@ final class ConnectorsTest {
         }
     }
 
-    private boolean isKilledAfter(int writes) throws Exception {
-        kafka = new FakeKafka();
+    @Test
+    void aConnectorGoesOnlyAfterItsOffsetsWhereverTheJobIsKilled() throws Exception {
+        int writes = 0;
+        for (; isKilledAfter(writes, true); writes++) {
+            apply("first");
+            String history = String.join(" ", changes);
+            assertTrue(history.matches("stop( offsets)+ a"), writes + " writes: " + history);
+        }
+        assertTrue(writes > 5);
+        kafka.writesLeft = -1;
+        // A new connector of that name keeps its offsets when a revert brings the request back.
+        exists = true;
+        isAbsent = false;
         apply(null);
+        changes.clear();
+        isAbsent = true;
+        apply("first");
+        assertEquals(List.of("a"), changes);
+        Pod late = job("second");
+        assertFalse(late.finish());
+        assertTrue(late.lines.get(0).contains("it does not exist"), late.lines::toString);
+    }
+
+    private boolean isKilledAfter(int writes, boolean goes) throws Exception {
+        kafka = new FakeKafka();
+        exists = true;
+        isAbsent = false;
+        apply(null);
+        isAbsent = goes;
         changes.clear();
         kafka.writesLeft = writes;
         try {

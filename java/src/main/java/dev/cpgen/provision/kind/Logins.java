@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Predicate;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Compares passwords. Kafka does not return them, and the record must not reveal them. */
@@ -66,14 +68,16 @@ final class Logins {
 
     /**
      * Tries a password. A listener without SCRAM refuses every one. A consumer asks the first broker that answers, while an
-     * admin client wants the addresses for clients outside the cluster.
+     * admin client wants the addresses for clients outside the cluster. If the password cannot be tried, `untried` gets the reason,
+     * and decides.
      */
-    boolean works(User.Scram scram, String password) throws IOException {
+    boolean works(User.Scram scram, String password, Predicate<String> untried) throws IOException {
         String file = listeners.get(scram.mechanism);
         Properties own = new Properties();
         own.putAll(file == null ? client : Client.read(Path.of(file)));
         // Without SASL, every password would seem to work.
-        if (!own.getProperty("security.protocol", "").toUpperCase(Locale.ROOT).startsWith("SASL")) return false;
+        if (!own.getProperty("security.protocol", "").toUpperCase(Locale.ROOT).startsWith("SASL"))
+            return untried.test("no listener with SASL is known, so no password can be tried");
         own.put(SaslConfigs.SASL_MECHANISM, scram.mechanism);
         own.put(
                 SaslConfigs.SASL_JAAS_CONFIG,
@@ -83,6 +87,8 @@ final class Logins {
         try (Consumer<byte[], byte[]> user = new KafkaConsumer<>(own, bytes, bytes)) {
             user.listTopics();
             return true;
+        } catch (SslAuthenticationException error) {
+            return untried.test("the TLS handshake with the listener of the users fails");
         } catch (AuthenticationException error) {
             return false;
         }

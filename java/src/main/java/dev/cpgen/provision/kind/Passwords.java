@@ -117,7 +117,7 @@ final class Passwords {
                         scram.name, new ScramCredentialInfo(mechanism, Logins.ITERATIONS), password);
                 // A login takes a connection of its own, so only the runs that are about drift try each password.
                 boolean isTrusted = isRecorded && (report.trustsRecord(name) || checksum.equals(confirmed.get(name)));
-                if (!isNew && (isTrusted || logins.works(scram, password))) {
+                if (!isNew && (isTrusted || logins.works(scram, password, report::leavesOpen))) {
                     confirmed.put(name, checksum);
                 } else if (isOlder && !isRecorded) {
                     report.await(name, "another pod has a later version of its Secret.");

@@ -56,9 +56,15 @@ public final class Report {
         return !mode.isReadOnly() && !compared.contains(name);
     }
 
-    /** True if this run takes the record's word for what only a costly test would show. A drift report and a repair do not. */
+    /** True if this run takes the record's word for what only a costly test would show. Runs that look for drift do not. */
     public boolean trustsRecord(String name) {
-        return mode == Mode.INSPECT || compared.contains(name);
+        return mode != Mode.INSPECT && compared.contains(name);
+    }
+
+    /** Notes that a test cannot be made. Returns true in an inspection, which then claims no difference. */
+    public boolean leavesOpen(String reason) {
+        printer.unknown(kind, reason);
+        return mode == Mode.INSPECT;
     }
 
     /** Runs a step whose changes of these entries are no repair of drift, such as a new password. */
