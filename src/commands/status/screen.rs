@@ -181,7 +181,7 @@ fn extremes(brokers: &[Broker]) -> Vec<&Broker> {
 /// Returns a name that fits. Of a long one it drops that of the platform, and then the beginning.
 fn short(health: &Health, name: &str, most: usize) -> String {
     let own = name.strip_prefix(&format!("{}-", health.name)).filter(|_| name.chars().count() > most);
-    let name = visible(&own.map_or(name.to_owned(), |own| format!("…{own}")));
+    let name = visible(own.map_or(name.to_owned(), |own| format!("…{own}")));
     match name.chars().count().checked_sub(most) {
         Some(excess @ 1..) => format!("…{}", String::from_iter(name.chars().skip(excess + 1))),
         _ => name,

@@ -49,7 +49,7 @@ pub fn inspections(
     pods: &[Value],
     is_fresh: bool,
 ) -> BTreeMap<String, Fact<Inspection>> {
-    let judged = |read: Result<(i64, Inspection), String>| match read {
+    let judged = |read: Published<Inspection>| match read {
         Ok((_, inspection)) if inspection.format != FORMAT => {
             Fact::Unknown("the watcher is of a newer cpgen".to_owned())
         }
@@ -73,14 +73,17 @@ pub(crate) fn topic_configs(kubectl: &dyn Kubectl, namespace: &str, pods: &[Valu
     all.map_or_else(Fact::Unknown, |all| Fact::Known(all.into_iter().flat_map(|(_, topics)| topics).collect()))
 }
 
-/// Returns the time in the pod of each watcher, and its file.
+/// The time in the pod of a watcher and its file, or why they are unknown.
+type Published<T> = Result<(i64, T), String>;
+
+/// Returns a file of each watcher.
 fn published<T: DeserializeOwned + Send>(
     kubectl: &dyn Kubectl,
     namespace: &str,
     pods: &[Value],
     file: &str,
     is_fresh: bool,
-) -> Vec<(String, Result<(i64, T), String>)> {
+) -> Vec<(String, Published<T>)> {
     let script = compact([include_str!("watcher.sh")]);
     let read = |watcher: &Value| {
         if !pod::is_running(watcher) {

@@ -65,7 +65,9 @@ final class ConnectorsTest {
                 exchange.sendResponseHeaders(204, -1);
             } else {
                 exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody().write(Json.text(verb.equals("status") ? status : exists ? all : Map.of()).getBytes(UTF_8));
+                exchange.getResponseBody()
+                        .write(Json.text(verb.equals("status") ? status : exists ? all : Map.of())
+                                .getBytes(UTF_8));
             }
             exchange.close();
         });
