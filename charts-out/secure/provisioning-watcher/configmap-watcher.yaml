@@ -68,4 +68,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "3d97c9fab577096c44f1ae1e63e73dfe"
+  checksum: f0f87a05c5d8fde47109f91cc83f6629

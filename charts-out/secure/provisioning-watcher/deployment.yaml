@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "3d97c9fab577096c44f1ae1e63e73dfe"
+        cpgen.dev/config-checksum: f0f87a05c5d8fde47109f91cc83f6629
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

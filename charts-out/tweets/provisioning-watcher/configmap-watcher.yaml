@@ -59,4 +59,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: d0399294f67d517031afbd8d1b94fc85
+  checksum: "950ee5cf1008cd0a44e75f724260a1e1"

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: d0399294f67d517031afbd8d1b94fc85
+        cpgen.dev/config-checksum: "950ee5cf1008cd0a44e75f724260a1e1"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-729f7cc3b8
+  name: tweets-provisioning-b08e789241
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: e0d3844dd3e1e7231fe684888f5f0f9f
+        cpgen.dev/config-checksum: "1c95afcecf0c5c139f9d1723f45cf64e"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
