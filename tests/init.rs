@@ -146,7 +146,7 @@ kafka:
       expose: { loadBalancer: { host: \"b{id}.example.com\" } }
       tls: { secret: kafka-tls }
       authentication: { scramSha512: {} }
-restProxy: { expose: { ingress: { host: rest.example.com, tls: { secret: rest-tls } } } }
+restProxy: { authentication: { secret: rest-users }, expose: { ingress: { host: rest.example.com, tls: { secret: rest-tls } } } }
 connect: { env: { PASSWORD: { valueFrom: { secretKeyRef: { name: database, key: password } } } } }
 controlCenter: { enabled: true }
 ";

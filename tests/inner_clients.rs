@@ -183,6 +183,7 @@ fn a_login_of_the_worker_does_not_reach_its_connectors() {
         ("its connectors with `SSL`", login("producer.")),
         ("its sink connectors with `SSL`", only_protocol),
         ("without its `sasl.mechanism`", login("consumer.")),
+        ("its admin clients with `SSL`", login("admin.")),
     ] {
         let run = cpgen(&["render", "-f", "-"], &values.to_string());
         assert!(run.code == 0 && run.messages.contains(words), "{}", run.messages);

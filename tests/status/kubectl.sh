@@ -10,7 +10,7 @@ fi
 case $1 in
   config) printf streaming ;;
   version) echo '{"serverVersion": {"gitVersion": "v1.34.0", "minor": "34"}}' ;;
-  get) if [[ $* == *go-template* ]]; then cat "outlines/$2"; else cat "lists/${2%%[.,]*}"; fi ;;
+  get) if [[ $* == *go-template* ]]; then cat "outlines/${2/#-f/secret}"; else cat "lists/${2%%[.,]*}"; fi ;;
   logs) { [[ $* == *--previous* ]] && cat "pods/$2/previous" || cat "pods/$2/log" || true; } 2>/dev/null ;;
   exec)
     root=$PWD/pods/$2

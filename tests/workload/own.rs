@@ -532,6 +532,7 @@ fn provisioning() -> Vec<Case> {
         case("repair", json!({ "repair": true }), move |i| !cron(i).is_null() && args(i).is_null()),
         case("repair: false", json!({ "repair": false }), move |i| args(i) == json!(["--report"]))
             .top(json!({ "provisioning": { "repair": true } })),
+        case("deadlineSeconds", json!({ "deadlineSeconds": 7 }), move |i| cron(i)["jobTemplate"]["spec"]["activeDeadlineSeconds"] == 7),
         case("moveThrottle", json!({ "moveThrottle": "7Ki" }), move |i| settings(i)["moveThrottle"] == 7168),
         case("maxDeletions", json!({ "maxDeletions": 0 }), move |i| settings(i)["maxDeletions"] == 0),
         case("platformQuotas", json!({ "platformQuotas": { "producerByteRate": "1Gi", "consumerByteRate": "2Gi", "requestPercentage": 900, "controllerMutationRate": 800 } }), |i| {

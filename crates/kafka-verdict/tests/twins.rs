@@ -166,9 +166,9 @@ fn servers_beside_the_brokers() {
                 &[replace("SSL://", "PLAINTEXT://")],
             ),
             (
-                "workers form a group",
+                "a group of workers has 3 members",
                 &[kafka("GROUP_MAX_SIZE", "2"), replace("replicas: 2", "replicas: 3")],
-                &[replace("'2'", "'3'")],
+                &[replace("'2'", "'4'")],
             ),
             (
                 "where Connect does not look",

@@ -272,9 +272,10 @@ impl Kubectl for Memory {
             Outline { name: name.to_owned(), keys, owners, is_default: true, is_deleted: false }
         };
         self.read(&kind.to_lowercase(), |state| {
-            let stored = state.world.of_kind(if kind == "ConfigMap" { kind } else { "Secret" });
+            let is_map = kind.eq_ignore_ascii_case("ConfigMap");
+            let stored = state.world.of_kind(if is_map { "ConfigMap" } else { "Secret" });
             let stored = stored.map(|object| outline(text(object, "/metadata/name"), object));
-            let exists = |name: &&&str| kind != "ConfigMap" && !state.world.missing_secrets.contains(name);
+            let exists = |name: &&&str| !is_map && !state.world.missing_secrets.contains(name);
             let assumed = names.iter().chain(&["standard", "fast"]).filter(exists);
             Ok(stored.chain(assumed.map(|name| outline(name, &Value::Null))).collect())
         })

@@ -104,7 +104,12 @@ pub fn slot<'o>(connector: &Connector<'o>) -> Option<Fault<'o>> {
         name.len() <= 63 && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_')
     };
     let is_of_postgres = connector.class().contains("PostgresConnector");
-    connector.process.get(SLOT).filter(|name| is_of_postgres && !is_unknown(name) && !is_right(name))?;
+    let mut pieces = connector.process.get(SLOT).filter(|_| is_of_postgres)?.split("${");
+    let beginning = pieces.next().into_iter();
+    let literal: String = beginning.chain(pieces.filter_map(|piece| Some(piece.rsplit_once('}')?.1))).collect();
+    if is_unknown(&literal) || is_right(&literal) {
+        return None;
+    }
     let fix = "use at most 63 small letters, digits and underscores";
     Some(connector.process.harms(crate::judge::combinations::HARM, SLOT, "PostgreSQL refuses this `slot.name`", fix))
 }
