@@ -206,7 +206,10 @@ fn issued(stand: &mut Stand) -> Result<String> {
     let first = certificate(&own)?;
     let path = format!("/apis/cert-manager.io/v1/namespaces/{HERE}/certificates/{own}");
     cluster.api.patch(&path, &json!({ "spec": { "renewBefore": "2159h59m" } }))?;
-    wait("the renewal", Duration::from_secs(180), || Ok(ensure!(certificate(&own)? != first, "it is the first one")))?;
+    wait("the renewal", Duration::from_secs(180), || {
+        ensure!(certificate(&own)? != first, "it is the first one");
+        Ok(())
+    })?;
     start_pod(cluster, HERE, "renewed", volume)?;
     produce(cluster, HERE, "renewed", "")?;
     has_records(cluster, &platform, 4)
