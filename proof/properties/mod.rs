@@ -87,7 +87,8 @@ const SERVERS: [(Server, &str); 8] = [
 ];
 
 /// Properties with a check of their own that the tables do not have. The crate is silent where Kafka refuses a value.
-const SILENT: [&str; 11] = [
+const SILENT: [&str; 12] = [
+    "application.server",
     "auto.offset.reset",
     "controller.quorum.bootstrap.servers",
     "controller.quorum.voters",

@@ -25,6 +25,7 @@ pub fn the_second_day_does_no_harm() {
     references_follow_their_file(&platform);
     a_connector_runs_in_one_cluster(&platform);
     without_a_record_only_absent_deletes(&platform);
+    a_watcher_without_entries_finds_what_is_set_by_hand(&platform);
 }
 
 pub fn secured(more: Value) -> Value {
@@ -117,6 +118,13 @@ fn leftovers_do_nothing(platform: &Platform) {
     }
     cluster.watcher().ready();
     assert_eq!(platform.must("kafka-topics", "--list --topic ledger|shop.dlq"), "ledger\nshop.dlq\n");
+}
+
+fn a_watcher_without_entries_finds_what_is_set_by_hand(platform: &Platform) {
+    platform.must("kafka-configs", "--alter --user-defaults --add-config producer_byte_rate=9000000");
+    let cluster = Manifests::of(platform, &json!({ "provisioning": { "watcher": { "always": true } } }));
+    cluster.job("").ends(0, &[]);
+    cluster.watcher().ready().says(&["Found client-quota: user *: producer_byte_rate=9000000"]);
 }
 
 fn a_statement_runs_once(platform: &Platform) {

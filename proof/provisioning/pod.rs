@@ -102,7 +102,9 @@ impl Pod<'_> {
         let mut java = self.platform.provision(&format!("{}/state", self.folder), &[]);
         let args = container["args"].as_array().into_iter().flatten().filter_map(Value::as_str);
         java.args(args.map(|arg| if arg == "/tmp/ready" { format!("{own}/ready") } else { arg.to_owned() }));
-        java.envs(named(&container["env"], "CPGEN_REVISION")["value"].as_str().map(|sum| ("CPGEN_REVISION", sum)));
+        for name in ["CPGEN_REVISION", "CPGEN_STORES"] {
+            java.envs(named(&container["env"], name)["value"].as_str().map(|value| (name, value)));
+        }
         let log = File::create(format!("{own}/log")).expect("the log is created");
         java.stdin(Stdio::null()).stderr(log.try_clone().expect("a file")).stdout(log);
         self.process = Some(java.spawn().expect("java starts"));
