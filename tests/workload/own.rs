@@ -278,7 +278,7 @@ fn expose() -> Vec<Case> {
         shown("expose.loadBalancer.class", json!({ "loadBalancer": { "class": "own" } }), |service, _| {
             service["spec"]["loadBalancerClass"] == "own"
         }),
-        // `host` appears only in `cpgen show endpoints`; see tests/sections.rs.
+        // `host` appears only in `cpgen show endpoints`; see tests/model/sections.rs.
         shown("expose.loadBalancer.host", json!({ "loadBalancer": { "host": "own.example.com" } }), |service, _| {
             service["spec"]["type"] == "LoadBalancer"
         }),

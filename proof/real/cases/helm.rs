@@ -113,7 +113,7 @@ fn presets(stand: &mut Stand) -> Result<String> {
     Ok(format!("{} presets; the largest release has {size} bytes, and cpgen expected {expected}", sizes.len()))
 }
 
-/// The template judges each change as the hook does in `tests/chart.rs`.
+/// The template judges each change as the hook does in `tests/render/chart.rs`.
 fn refusals(stand: &mut Stand) -> Result<String> {
     let cluster = &stand.cluster;
     let file = cluster.folder().join("refusals.yaml");

@@ -13,19 +13,20 @@ mod company;
 mod confluent;
 mod connecting;
 mod documented;
-mod essentials;
 mod failing;
 mod failover;
 mod gitops;
 mod growing;
 mod helm;
 mod incidents;
+mod infrastructure;
 mod judging;
 mod migrating;
-mod misfortune;
+mod minimal_plans;
 mod mistakes;
 mod nodes;
 mod operating;
+mod overlapping_faults;
 mod planning;
 mod provisioning;
 mod quorum;
@@ -36,7 +37,6 @@ mod scheduling;
 mod securing;
 mod status;
 mod strict;
-mod surroundings;
 mod taking_over;
 mod tiering;
 mod upgrading;
@@ -145,11 +145,11 @@ pub const CASES: &[&[Case]] = &[
     securing::CASES,
     failing::CASES,
     rolling::CASES,
-    surroundings::CASES,
-    misfortune::CASES,
+    infrastructure::CASES,
+    overlapping_faults::CASES,
     growing::CASES,
     nodes::CASES,
-    essentials::CASES,
+    minimal_plans::CASES,
     operating::CASES,
     approval::CASES,
     removing::CASES,
@@ -217,7 +217,7 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     if chosen.iter().any(|(case, _)| case.name.starts_with("applications::")) {
         build::conda::kcat()?;
     }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("backup::") || case.name == "essentials::restore") {
+    if chosen.iter().any(|(case, _)| case.name.starts_with("backup::") || case.name == "minimal_plans::restore") {
         build::go::source_of("snapshots")?;
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("gitops::") && case.name != "gitops::flux") {

@@ -1,0 +1,6 @@
+//! `cpgen diff`: what a change restarts and risks, and what a pull request says about it.
+
+mod diff;
+mod restarts;
+mod review;
+mod risks;

@@ -1,0 +1,12 @@
+//! `cpgen validate` and `cpgen lint`: their inputs, rules and reports.
+
+mod compose;
+mod custom_schemas;
+mod lint;
+mod mistakes;
+mod newer_versions;
+mod policies;
+mod reports;
+mod repositories;
+mod rules;
+mod validate;

@@ -1,0 +1,10 @@
+//! The command line as a whole, and the commands that have no folder of their own.
+
+mod cli;
+mod errors;
+mod fleet;
+mod forward;
+mod init;
+mod renamed;
+mod search;
+mod secrets;

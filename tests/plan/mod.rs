@@ -1,0 +1,5 @@
+//! `cpgen plan`.
+
+pub mod change;
+mod recovery;
+mod stages;
