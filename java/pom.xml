@@ -292,6 +292,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>mbeans</id>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>mbeans</classifier>
+              <includes><include>dev/cpgen/mbeans/**</include></includes>
+              <archive>
+                <manifestEntries><Premain-Class>dev.cpgen.mbeans.Agent</Premain-Class></manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
             <id>plugins</id>
             <goals><goal>jar</goal></goals>
             <configuration>

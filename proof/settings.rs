@@ -35,8 +35,12 @@ impl Servers {
     }
 
     fn java(&self, class: &str) -> Command {
+        self.java_of(self.release, class)
+    }
+
+    fn java_of(&self, release: &'static str, class: &str) -> Command {
         let mut java = Command::new("java");
-        java.args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp"]).arg(jars(self.release).join("*"));
+        java.args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp"]).arg(jars(release).join("*"));
         java.arg(class).current_dir(&self.folder.0);
         java
     }
@@ -48,7 +52,12 @@ impl Servers {
 
     fn alter(&self, arguments: &str) {
         let common = format!("--bootstrap-server {}:9092 --alter --entity-type brokers {arguments}", self.address);
-        wait(self.release, PATIENCE, || run(self.java("kafka.admin.ConfigCommand").args(common.split(' ')))).unwrap();
+        // From 4.4 on, the tool is not among the jars of the server.
+        let release = RELEASES.into_iter().rfind(|release| *release <= self.release && *release < "4.4").unwrap();
+        wait(self.release, PATIENCE, || {
+            run(self.java_of(release, "kafka.admin.ConfigCommand").args(common.split(' ')))
+        })
+        .unwrap();
     }
 
     /// Sets and removes properties with Kafka's own tool, and expects a task of the scripts to find those that are left.

@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, bail};
 
 use crate::real::Scope;
-use crate::real::build::Minor;
+use crate::real::build::{self, Line, Minor};
 use crate::real::cases::Shape;
 use crate::real::cluster::Cluster;
 use crate::real::cluster::process::at_once;
@@ -81,6 +81,12 @@ impl Stand {
     pub fn changed_to(&mut self, platform: Platform) {
         self.standing.retain(|standing| !platform.is_served_by(standing));
         self.standing.push(platform);
+    }
+
+    /// Gives all nodes the images of a line that they do not start with.
+    pub fn import(&self, line: Line) -> Result<()> {
+        let archive = build::image(line)?;
+        self.cluster.nodes.iter().try_for_each(|node| node.import(&archive))
     }
 
     /// Marks the cluster as damaged, so that the next case gets a new one.

@@ -143,7 +143,8 @@ pub(crate) struct LoadedPlan {
 
 impl From<Written> for LoadedPlan {
     fn from(written: Written) -> LoadedPlan {
-        let values = written.folders.iter().map(|(name, folder)| (name.clone(), folder.side.save())).collect();
+        let sides = written.folders.iter().filter_map(|(name, folder)| Some((name, folder.side.as_ref()?)));
+        let values = sides.map(|(name, side)| (name.clone(), side.save())).collect();
         let folders = written.folders.into_iter().map(|(name, folder)| (name, folder.checked.shared()));
         LoadedPlan { plan: written.plan, folders: Arc::new(folders.collect()), values }
     }

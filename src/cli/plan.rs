@@ -25,7 +25,7 @@ pub enum Plan {
     /// Make a platform from the VolumeSnapshots of a backup.
     #[command(after_help = examples::of("plan restore"))]
     Restore(PlanRestore),
-    /// Take over a release of Bitnami's chart in place, one pod at a time.
+    /// Take over a release of cp-helm-charts or of Bitnami's chart in place, one pod at a time.
     #[command(after_help = examples::of("plan takeover"))]
     Takeover(PlanTakeover),
     /// Migrate a platform from ZooKeeper to KRaft, and then to the newest version.
@@ -128,7 +128,7 @@ pub struct PlanRestore {
 #[cfg_attr(doc, doc = "`cpgen plan takeover`.")]
 #[derive(Args, Debug)]
 pub struct PlanTakeover {
-    /// The live objects of the release, as for `cpgen import bitnami --in-place`.
+    /// The live objects of the release, from `kubectl get -o yaml`. For cp-helm-charts, the output of `helm get manifest` works too.
     #[arg(value_name = "FILE")]
     pub objects: PathBuf,
     /// Name of the Helm release. Needed if the file has several.

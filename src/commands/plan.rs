@@ -11,9 +11,11 @@ use super::render::{summary, templates, waiting};
 use super::{Failure, Output, exceptions, files, input, stored};
 use crate::change::risks::check_accepted;
 use crate::cli::{Input, Plan, PlanChange, PlanInput};
+use crate::import::cp_helm_charts::live;
 use crate::manifest::json::unpacked;
 use crate::model::task::Waiver;
 use crate::plan::{self, Failover, Request, Side, Snapshots, Written, folder};
+use crate::values::Tree;
 
 /// Runs `cpgen plan`.
 pub fn run(args: &Plan, output: &mut Output) -> Result<(), Failure> {
@@ -56,10 +58,20 @@ pub fn run(args: &Plan, output: &mut Output) -> Result<(), Failure> {
         }
         Plan::Takeover(args) => {
             output.warn(check_accepted(&args.accept));
-            let release = super::import::release(&args.objects, args.release.as_ref())?;
-            of_values(&args.plan, output, |new, request| {
-                plan::takeover(&release, new, &Request { accepted: &args.accept, ..*request })
-            })
+            let input = super::import::objects(&args.objects)?;
+            let objects = Vec::from_iter(input.documents.iter().map(Tree::to_json));
+            let (name, file) = (args.release.as_ref(), args.objects.display().to_string());
+            match live::release(&objects, name.map(String::as_str), &file)? {
+                Some(release) => of_values(&args.plan, output, |new, request| {
+                    plan::cp_helm_charts::takeover(&release, new, &Request { accepted: &args.accept, ..*request })
+                }),
+                None => {
+                    let release = super::import::release(&input, name)?;
+                    of_values(&args.plan, output, |new, request| {
+                        plan::bitnami::takeover(&release, new, &Request { accepted: &args.accept, ..*request })
+                    })
+                }
+            }
         }
         Plan::Kraft(args) => {
             of_values(&args.plan, output, |old, request| plan::kraft(old, args.to.as_deref(), request))

@@ -5,7 +5,7 @@
 
 pub(crate) mod bitnami;
 pub(crate) mod cfk;
-mod cp_helm_charts;
+pub(crate) mod cp_helm_charts;
 mod engine;
 pub(crate) mod platform;
 mod properties;

@@ -40,6 +40,10 @@ pub(crate) fn component_label(object: &Value) -> &str {
     object["metadata"]["labels"]["app.kubernetes.io/name"].as_str().unwrap_or_default()
 }
 
+pub(crate) fn is_workload(object: &Value) -> bool {
+    object["kind"] == "StatefulSet" || object["kind"] == "Deployment"
+}
+
 /// True for the objects of the GitOps runner. They have the label of the platform, but no plan applies or prunes them.
 pub(crate) fn is_runner(object: &Value) -> bool {
     let labels = &object["metadata"]["labels"];

@@ -20,7 +20,7 @@ pub use labels::{label, labels_at, selects};
 pub use manifests::Manifests;
 pub(crate) use marks::{
     CARRIED_VALUES, component_label, drop_marks, is_carried_values, is_kept, is_mark, is_runner, is_same_platform,
-    keep_marks,
+    is_workload, keep_marks,
 };
 pub(crate) use namespace::is_cluster_wide;
 pub use namespace::place;

@@ -49,6 +49,10 @@ impl ObjectRef {
         self.kind == "statefulset" && self.group == "apps"
     }
 
+    pub(crate) fn is_workload(&self) -> bool {
+        self.is_stateful_set() || self.kind == "deployment" && self.group == "apps"
+    }
+
     pub(crate) fn is_job(&self) -> bool {
         self.kind == "job" && self.group == "batch"
     }

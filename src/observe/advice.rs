@@ -50,6 +50,7 @@ const ADVICE: &[Advice] = &[
     advice(Kind::MissingClass, &["class ", "could not be found"], CLASS, ""),
     advice(Kind::MissingClass, &["class ", "cannot be found"], CLASS, ""),
     advice(Kind::MissingSecret, &["secret \"", "not found"], "Create the Secret. The pod then starts by itself.", ""),
+    advice(Kind::MissingSecret, &["there is no secret", "with the key"], SECRET, ""),
     advice(Kind::MissingSecret, &["non-existent secret key"], SECRET, ""),
     advice(Kind::MissingSecret, &["couldn't find key", "in secret"], SECRET, ""),
     advice(

@@ -32,8 +32,8 @@ use metrics::Metrics;
 use read::surroundings::Surroundings;
 pub(crate) use read::watcher::topic_configs;
 pub(crate) use read::{
-    Depth, MetadataLevel, Partitions, Scope, lacking, metadata_level, partitions, pods, read, read_all, reason,
-    warnings,
+    Depth, MetadataLevel, Partitions, Scope, Spoken, ensemble_obstacle, lacking, metadata_level, partitions, pods,
+    read, read_all, reason, spoken, warnings,
 };
 
 /// Something that was read, or the reason why it could not be.

@@ -42,7 +42,7 @@ pub(super) fn derive(
         }
         actions.push(Action::OrphanStatefulSet { name: new.id.name.clone() });
         if has_new_claim {
-            replacements.push(Action::ReplacePods { stateful_set: new.id.name.clone(), pods });
+            replacements.push(Action::ReplacePods { stateful_set: new.id.name.clone(), pods, check: None });
         }
     }
     let is_added = |job: &Object| {

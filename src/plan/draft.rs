@@ -9,10 +9,10 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::edge::Transition;
-use super::format::{Action, Edge, FORMAT, Plan, Risk, Rollback, Stage};
+use super::format::{Action, Edge, Plan, Risk, Rollback, Stage};
 use super::pins::Pins;
-use super::step::{Actions, Back, Step, Way};
-use super::{Folder, Request, Side, UNPLANNABLE, Written, actions, edit, file_key, only};
+use super::step::{Actions, Back, Foreign, Step, Way};
+use super::{Folder, Request, Side, UNPLANNABLE, Written, actions, edit, file_key, format, only};
 use crate::change::accept;
 use crate::check::Checked;
 use crate::manifest::{Object, is_carried_values, is_same_platform};
@@ -220,7 +220,7 @@ impl<'a> Draft<'a> {
                 return Ok(());
             }
             let has_own_job = state.stage_jobs().iter().any(|job| !before.stage_jobs().contains(job));
-            let has_brokers = state.values.kafka.enabled && operations::runs_on(state.kafka_version());
+            let has_brokers = state.values.kafka.enabled && operations::runs_on(state.program_version());
             step.task = (state.nodes() != before.nodes() && has_brokers && !has_own_job).then_some(Task::Health);
         }
         drop(before);
@@ -262,8 +262,10 @@ impl<'a> Draft<'a> {
         let about_start = self.start_step.about.clone();
         let (side, checked) = (self.start.side.clone(), self.start.checked.clone());
         let start = self.folder_name(0, &self.start_step);
-        let mut folders =
-            IndexMap::from([(start.clone(), Folder { side, checked, about: about_start, then: String::new() })]);
+        let mut folders = IndexMap::from([(
+            start.clone(),
+            Folder { side: Some(side), checked, about: about_start, then: String::new() },
+        )]);
         let drafted = std::mem::take(&mut self.stages);
         let names: Vec<(&str, String)> =
             (1..).zip(&drafted).map(|(number, one)| (one.step.name, self.folder_name(number, &one.step))).collect();
@@ -273,7 +275,7 @@ impl<'a> Draft<'a> {
             let Step { title, about, then, task, rechecks, handles, needs_of_clients, back, .. } = step;
             let Step { actions, restarts, risks, .. } = step;
             let handles = |risk: &kube_verdict::diff::Risk| handles(risk) || self.pins.handles(risk);
-            folders.insert(name.clone(), Folder { side: state.side.clone(), checked, about, then });
+            folders.insert(name.clone(), Folder { side: Some(state.side.clone()), checked, about, then });
             let is_last = stages.len() + 1 == names.len();
             let transition = self.transition(&folders, &before.0, name);
             let mut edge = match actions {
@@ -317,7 +319,15 @@ impl<'a> Draft<'a> {
         }
         let (platform, namespace) = (self.target.platform.name.clone(), self.target.platform.namespace.clone());
         let id = checksum(&folders);
-        let plan = Plan { format: FORMAT, id, title: title.to_owned(), platform, namespace, start, stages };
+        let plan = Plan {
+            format: format::oldest_for(&stages),
+            id,
+            title: title.to_owned(),
+            platform,
+            namespace,
+            start,
+            stages,
+        };
         Ok(Written {
             plan,
             minor: self.target.platform.kubernetes_minor,
@@ -346,6 +356,21 @@ impl<'a> Draft<'a> {
         )
     }
 
+    fn to_release(&self, way: Vec<Foreign>, folders: &mut IndexMap<String, Folder>, own: &str) -> Rollback {
+        let (mut from, mut edges) = (own, Vec::new());
+        for Foreign { folder, about, checked, actions, restarts } in way {
+            folders.insert(
+                folder.to_owned(),
+                Folder { side: None, checked, about: about.to_owned(), then: String::new() },
+            );
+            edges.push(Edge { restarts, ..self.transition(folders, from, folder).listed(folder, actions, &|_| false) });
+            from = folder;
+        }
+        let note = "The pods of the chart come back one at a time, with the same checks. Helm manages them again, unless it has \
+                    forgotten the release.";
+        Rollback::Edges { edges, note: note.to_owned() }
+    }
+
     fn rollback(
         &mut self,
         back: Back,
@@ -367,6 +392,7 @@ impl<'a> Draft<'a> {
                     Err(_) => replan("It is not safe to apply the stage before."),
                 });
             }
+            Back::ToRelease(way) => return Ok(self.to_release(way, folders, own)),
             Back::Replan(reason) => return Ok(replan(reason)),
             Back::ByHand(note) => return Ok(Rollback::Replan { note }),
             Back::Needless(reason) => return Ok(Rollback::Stays { note: reason.to_owned() }),
@@ -379,7 +405,7 @@ impl<'a> Draft<'a> {
                 _ => format!("rollback-{own}"),
             };
             let State { side, checked, .. } = self.render(&step, Arc::new(side), step.task.as_ref())?;
-            folders.insert(name.clone(), Folder { side, checked, about: step.about, then: step.then });
+            folders.insert(name.clone(), Folder { side: Some(side), checked, about: step.about, then: step.then });
             path.push(name);
         }
         match to.map(|wanted| names.iter().find(|(name, _)| *name == wanted)) {

@@ -76,7 +76,7 @@ pub fn write(root: &Path, written: &Written, waits: fn(&Path)) -> Result<emit::W
     // The start of a restore or a takeover has no objects, and so no values.
     let rendered = written.folders.iter().filter(|(_, folder)| !folder.checked.objects().is_empty());
     let mut values: BTreeMap<String, Saved> =
-        rendered.map(|(name, folder)| (name.clone(), folder.side.save())).collect();
+        rendered.filter_map(|(name, folder)| Some((name.clone(), folder.side.as_ref()?.save()))).collect();
     let end = written.plan.stages.last().and_then(|stage| values.remove(&stage.edge.folder));
     let files = [
         (VALUES, serde_json::to_string(&end)?),

@@ -1,17 +1,22 @@
-//! `plan.json`: the stages and actions of a plan. Format 1 was a folder without this file, and format 2 had no drill and no
-//! restore.
+//! `plan.json`: the stages and actions of a plan. Format 1 was a folder without this file, format 2 had no drill and no
+//! restore, and format 3 has no [`Check`] between pods.
 
 use std::collections::BTreeMap;
 
+use kafka_verdict::properties::of_variable;
+use kube_verdict::pod::items;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use sha2::{Digest, Sha256};
 
 use crate::manifest::ObjectRef;
+use crate::manifest::json::text;
+use crate::passwords::looks_secret;
 
 /// The annotation of what a restore creates, with the uid of the VolumeSnapshot in the backup.
 pub const RESTORED_FROM: &str = "cpgen.dev/restored-from";
 
-pub const FORMAT: u32 = 3;
+pub const FORMAT: u32 = 4;
 
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -97,8 +102,8 @@ pub enum Action {
     PatchPvcs { names: Vec<String>, patch: Value },
     /// Deletes a StatefulSet whose immutable fields change. Its pods go on.
     OrphanStatefulSet { name: String },
-    /// These objects of another program belong to the platform from now on. Its StatefulSets are deleted, and their pods go on.
-    /// `revisions` has the [`revision`] of each StatefulSet whose settings the plan has compared.
+    /// These objects change hands between another program and the platform. Workloads are deleted, and their pods go on.
+    /// `revisions` has the [`revision`] or the [`fingerprint`] of each workload whose settings the plan has compared.
     TakeOver {
         objects: Vec<ObjectRef>,
         #[serde(default)]
@@ -111,7 +116,12 @@ pub enum Action {
     /// Deletes what is no longer rendered.
     Prune { objects: Vec<ObjectRef> },
     /// Deletes these pods one after another. A StatefulSet does not replace pods that lack one of its PVCs, and with `OnDelete` none.
-    ReplacePods { stateful_set: String, pods: Vec<String> },
+    ReplacePods {
+        stateful_set: String,
+        pods: Vec<String>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        check: Option<Check>,
+    },
     /// Waits until workloads have rolled out and Jobs are complete.
     Wait { objects: Vec<ObjectRef> },
     /// Runs the Job with this value of `cpgen.dev/stage` anew. Its objects are in `path` below `folder`.
@@ -120,6 +130,27 @@ pub enum Action {
     DeletePvcs { names: Vec<String> },
     /// Creates PVCs, and any VolumeSnapshots for them. None of the PVCs may exist. `snapshots` must, with these uids.
     RestorePvcs { objects: Vec<Value>, snapshots: BTreeMap<String, String> },
+}
+
+/// What has to pass before a pod stops that is Ready, because the probes of the others say nothing.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+#[serde(tag = "kind", rename_all = "camelCase")]
+pub enum Check {
+    /// All other servers of ZooKeeper are in the quorum.
+    Ensemble,
+    /// The Job of this [`Action::RunJob`] succeeds.
+    Job { job: Box<Action> },
+}
+
+/// Returns the oldest format that has all that these stages need, so that an older cpgen reads what it can carry out.
+pub(super) fn oldest_for(stages: &[Stage]) -> u32 {
+    let edges = stages.iter().flat_map(|stage| std::iter::once(&stage.edge).chain(stage.rollback.edges()));
+    let is_new = |action: &Action| match action {
+        Action::ReplacePods { check, .. } => check.is_some(),
+        Action::TakeOver { revisions, .. } => revisions.keys().any(|name| !name.is_stateful_set()),
+        _ => false,
+    };
+    if edges.flat_map(|edge| &edge.actions).any(is_new) { FORMAT } else { 3 }
 }
 
 impl Plan {
@@ -149,6 +180,22 @@ impl Plan {
 /// Returns a text that changes with the spec of a live object.
 pub fn revision(object: &Value) -> String {
     format!("{}/{}", object["metadata"]["uid"].as_str().unwrap_or_default(), object["metadata"]["generation"])
+}
+
+/// Returns a text that changes with the replicas, images and variables of a workload, and is the same for its manifest and for the
+/// live object. Passwords do not count.
+pub fn fingerprint(workload: &Value) -> String {
+    let mut sum = Sha256::new();
+    // An autoscaler may own the replicas of a Deployment.
+    if workload["kind"] == "StatefulSet" {
+        sum.update(workload["spec"]["replicas"].as_u64().unwrap_or(1).to_le_bytes());
+    }
+    for container in items(&workload["spec"]["template"]["spec"], "containers") {
+        let variables = items(container, "env").map(|variable| [text(variable, "/name"), text(variable, "/value")]);
+        let plain = variables.filter(|[name, value]| !looks_secret(&of_variable(name), value));
+        plain.flatten().chain([text(container, "/image")]).for_each(|word| sum.update(format!("{word}\0")));
+    }
+    format!("{:.16x}", sum.finalize())
 }
 
 impl Restart {

@@ -37,11 +37,12 @@ pub(crate) use edge::{Transition, of_id};
 pub(crate) use failover::{Failover, failover};
 pub(crate) use kind::released::{controllers, kraft};
 pub(crate) use kind::scaling::rebalance;
+pub(crate) use kind::upgrade::{LAST_FORMAT, MESSAGE_FORMAT, PROTOCOL};
 pub(crate) use observed::with_sizes_of;
 pub(crate) use page::{PAGE, summary, visible_lines};
 pub(crate) use restore::{Snapshots, restore};
 pub(crate) use side::{Saved, Side, file_key};
-pub(crate) use takeover::{Release, takeover};
+pub(crate) use takeover::{bitnami, cp_helm_charts};
 
 /// The rule of changes that no plan can make.
 const UNPLANNABLE: &str = "cannot-plan";
@@ -71,7 +72,8 @@ pub(crate) struct Written {
 
 /// The whole platform at one point of a plan.
 pub(crate) struct Folder {
-    pub side: Arc<Side>,
+    /// `None` if it has the objects of another program.
+    pub side: Option<Arc<Side>>,
     pub checked: Checked,
     /// The text of its page above the commands.
     about: String,

@@ -4,6 +4,7 @@ use kube_verdict::diff::Risk;
 
 use super::Side;
 use super::format::{self, Action, Restart};
+use crate::check::Checked;
 use crate::manifest::Object;
 use crate::model::task::Task;
 
@@ -73,12 +74,23 @@ pub(super) enum Back {
     IfSafe,
     /// A new plan, for this reason.
     Replan(&'static str),
+    /// Through these folders, of which the last has only the objects of the release that was taken over.
+    ToRelease(Vec<Foreign>),
     /// Steps outside cpgen, which this text names.
     ByHand(String),
     /// The stage cannot be undone, but it takes no option away.
     Needless(&'static str),
     /// There is none, for this reason.
     Never(&'static str),
+}
+
+/// A folder with objects of another program, and the way to it.
+pub(super) struct Foreign {
+    pub folder: &'static str,
+    pub about: &'static str,
+    pub checked: Checked,
+    pub actions: Vec<Action>,
+    pub restarts: Vec<Restart>,
 }
 
 #[derive(Default)]

@@ -137,3 +137,32 @@ fn an_upgrade_is_planned_from_what_an_older_cpgen_has_recorded() {
         lab.ends(&mut world, "rollback", 0, &["revision 1", "complete"]);
     }
 }
+
+#[test]
+fn a_protocol_that_brokers_run_with_refuses_every_way_back() {
+    let values = |version: &str, config| {
+        let (platform, kraft) =
+            (json!({ "version": version, "metadata": "zookeeper" }), json!({ "replicas": null, "clusterId": null }));
+        json!({ "platform": platform, "kraft": kraft, "kafka": { "config": config } })
+    };
+    let pin = json!({ "inter.broker.protocol.version": "3.4" });
+    let mut noted = values("7.9.2", pin.clone());
+    noted["kafka"]["podAnnotations"] = json!({ "a": "b" });
+    let lab = Lab::new(&[("old", values("7.4.0", json!({}))), ("new", values("7.9.2", pin)), ("noted", noted)]);
+    let mut start = lab.answering("old");
+    start.kafka.as_mut().unwrap().started_with = "inter.broker.protocol.version=3.4";
+    lab.ends(&mut start, "-f new.yaml", 0, &["complete"]);
+    for line in BACK {
+        let mut world = start.clone();
+        let said = lab.ends(&mut world, line, 0, &["complete"]).said;
+        lab.assert_complete(&world, "old", &said);
+
+        // Somebody has restarted the brokers without the property, and has put it back.
+        let mut world = start.clone();
+        world.kafka.as_mut().unwrap().started_with = "";
+        let line = format!("{line} --accept version-order,unstaged");
+        assert_eq!(lab.ends(&mut world, &line, 1, &["runs with `inter.broker.protocol.version` 3.9"]).writes, 0);
+    }
+    start.kafka.as_mut().unwrap().started_with = "";
+    lab.ends(&mut start, "-f noted.yaml", 1, &["does not support a return to 3.4", "--accept version-order"]);
+}

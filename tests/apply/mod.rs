@@ -16,6 +16,7 @@ mod restarts;
 mod runner;
 mod second_day;
 mod size;
+mod takeover;
 
 use std::os::unix::fs::PermissionsExt;
 

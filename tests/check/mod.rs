@@ -5,6 +5,7 @@ mod custom_schemas;
 mod lint;
 mod mistakes;
 mod newer_versions;
+mod old_versions;
 mod policies;
 mod reports;
 mod repositories;

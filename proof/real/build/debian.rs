@@ -64,8 +64,8 @@ pub fn base() -> Result<PathBuf> {
 
 /// Returns the layer with a line's Java, which has only the [`MODULES`].
 pub fn java(line: Line) -> Result<PathBuf> {
-    let (version, suite) = line.java();
-    let inputs = Inputs::code(include_str!("debian.rs")).text(suite).text(version);
+    let (version, suite) = line.contents().java;
+    let inputs = Inputs::code(include_str!("debian.rs")).text(suite).text(&version.to_string());
     artefact(&format!("java-{version}"), inputs, |place, log| {
         let kit = place.join("kit");
         debian(suite, &format!("base-files,openjdk-{version}-jdk-headless"), &kit, log)?;
@@ -78,7 +78,8 @@ pub fn java(line: Line) -> Result<PathBuf> {
             unshare.args(["--pid", "--fork", "--mount-proc"]).arg(format!("--root={}", kit.display()));
             run(unshare.arg(program).args(arguments), log)
         };
-        let slim = ["--strip-java-debug-attributes", "--no-man-pages", "--no-header-files"];
+        let strip = if version > 11 { "--strip-java-debug-attributes" } else { "--strip-debug" };
+        let slim = [strip, "--no-man-pages", "--no-header-files"];
         let linked = ["--add-modules", MODULES, "--output", "/linked"];
         within(&format!("/usr/lib/jvm/{home}/bin/jlink"), &[&linked[..], &slim].concat())?;
         // An archive of Java's own classes makes every start much faster.

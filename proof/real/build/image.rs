@@ -30,14 +30,18 @@ pub fn platform(line: Line) -> Result<PathBuf> {
     if !monitoring.is_empty() && Scope::is_long() {
         images.push(Image { layers: vec![debian::base()?, layers::monitoring()?], ..of_line(line, monitoring)? });
     }
-    archive(line.image(), &images)
+    archive(&format!("image-{}", line.platform()), &images)
 }
 
 fn of_line(line: Line, names: Vec<String>) -> Result<Image> {
     // The recorder judges properties like the servers of this line.
     let environment = ["LANG=C.UTF-8".to_string(), format!("CONFLUENT_LINE={}", line.platform())];
     let settings = json!({"User": "appuser", "WorkingDir": "/home/appuser", "Env": environment, "Cmd": ["bash"]});
-    let layers = vec![debian::base()?, debian::java(line)?, layers::kafka(line)?, classes::classes(line)?];
+    let mut layers = vec![debian::base()?, debian::java(line)?, layers::kafka(line)?];
+    // Java 11 cannot write such an archive.
+    if line >= Line::V7 {
+        layers.push(classes::classes(line)?);
+    }
     Ok(Image { names, layers, settings })
 }
 
@@ -92,12 +96,15 @@ pub fn runner(name: &str, place: &Path) -> Result<PathBuf> {
     Ok(place.join("image.tar"))
 }
 
-/// The image of the brokers in `proof/real/release`.
-const RELEASED: &str = "confluentinc/cp-server:7.9.2";
+/// The images that cases use of a line that no profile has.
+const REPOSITORIES: [&str; 5] = ["cp-zookeeper", "cp-kafka", "cp-enterprise-kafka", "cp-server", "cp-kafka-connect"];
 
 /// Returns the names of all images of a line in the profiles. Images with version numbers of their own belong to the
 /// newest line.
 fn names(line: Line) -> Result<Vec<String>> {
+    if !line.is_on_nodes() {
+        return Ok(REPOSITORIES.map(|name| format!("confluentinc/{name}:{}", line.version())).into());
+    }
     let mut all = Vec::new();
     for entry in fs::read_dir(source("../../values"))? {
         let file = entry?.path();
@@ -107,7 +114,8 @@ fn names(line: Line) -> Result<Vec<String>> {
             all.extend(printed.lines().map(str::to_string));
         }
     }
-    all.push(RELEASED.to_string());
+    // No profile has the enterprise edition with ZooKeeper.
+    all.extend([Line::V7.version(), "7.9.11".to_owned()].map(|tag| format!("confluentinc/cp-server:{tag}")));
     all.retain(|name| (line == Line::V7) == name.contains(":7."));
     // Presets name the newest patch release. Cases and pages also use that of the client.
     let (minor, client) = (format!(":{}.", line.platform()), line.client_image());

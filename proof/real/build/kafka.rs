@@ -22,9 +22,10 @@ const PLUGIN: &str = "connect-file";
 
 /// Returns the lines `NAME CLASS [MEMORY...]` of a line's commands.
 fn table(line: Line) -> &'static str {
-    match line {
-        Line::V7 => include_str!("../images/kafka-3.9/commands"),
-        Line::V8 => include_str!("../images/kafka-4.3/commands"),
+    match line.contents().source {
+        "kafka-old" => include_str!("../images/kafka-old/commands"),
+        "kafka-3.9" => include_str!("../images/kafka-3.9/commands"),
+        _ => include_str!("../images/kafka-4.3/commands"),
     }
 }
 
@@ -41,15 +42,24 @@ pub fn main_class(line: Line, name: &str) -> Option<&'static str> {
 
 /// Returns the folder with a line's jars: `libs` for the class path, `connect-file` and `agents`.
 pub fn jars(line: Line) -> Result<PathBuf> {
-    let images = source("images");
-    let (pom, agents, stand_ins) = (images.join(line.folder()), images.join("agents"), images.join("stand-ins"));
+    let (images, contents) = (source("images"), line.contents());
+    let (pom, agents, stand_ins) = (images.join(contents.source), images.join("agents"), images.join("stand-ins"));
     let inputs = Inputs::code(include_str!("kafka.rs")).files(&agents)?.files(&stand_ins)?;
     let inputs = inputs.text(&fs::read_to_string(pom.join("pom.xml"))?);
-    artefact(line.folder(), inputs, |place, log| {
+    artefact(&line.folder(), inputs.text(&format!("{} {:?}", contents.kafka, contents.agents)), |place, log| {
         let libs = place.join("libs");
-        download(&pom, &libs, &[], log)?;
-        // The jar of an agent contains its dependencies.
-        download(&agents, &place.join("agents"), &["-DexcludeTransitive=true"], log)?;
+        download(&pom, &libs, &[format!("-Dkafka.version={}", contents.kafka)], log)?;
+        fs::create_dir(place.join("agents"))?;
+        if let Some((exporter, jolokia)) = contents.agents {
+            let options = [
+                format!("-Dexporter.version={exporter}"),
+                format!("-Djolokia.version={jolokia}"),
+                format!("-Djolokia.classifier={}", if jolokia.starts_with("1.6.") { "agent" } else { "" }),
+                // The jar of an agent contains its dependencies.
+                "-DexcludeTransitive=true".to_owned(),
+            ];
+            download(&agents, &place.join("agents"), &options, log)?;
+        }
         compile(&stand_ins, &libs, &place.join("classes"), log)?;
         let plugin = place.join(PLUGIN);
         fs::create_dir(&plugin)?;
@@ -63,7 +73,7 @@ pub fn jars(line: Line) -> Result<PathBuf> {
     })
 }
 
-fn download(pom: &Path, to: &Path, options: &[&str], log: &Path) -> Result<()> {
+fn download(pom: &Path, to: &Path, options: &[String], log: &Path) -> Result<()> {
     let mut maven = command("mvn");
     maven.args(["--batch-mode", "--quiet", "--file"]).arg(pom.join("pom.xml")).args([COPY, "-DincludeScope=runtime"]);
     run(maven.args(options).arg(format!("-DoutputDirectory={}", to.display())), log)
@@ -73,7 +83,7 @@ fn download(pom: &Path, to: &Path, options: &[&str], log: &Path) -> Result<()> {
 fn compile(sources: &Path, libs: &Path, classes: &Path, log: &Path) -> Result<()> {
     let files = files_below(sources)?;
     let mut javac = command("javac");
-    javac.args(["--release", "17", "-proc:none", "-cp"]).arg(libs.join("*")).arg("-d").arg(classes);
+    javac.args(["--release", "11", "-proc:none", "-cp"]).arg(libs.join("*")).arg("-d").arg(classes);
     run(javac.args(files), log)?;
     let mut jar = command("jar");
     jar.args(["--create", "--date=1980-01-01T00:00:02Z", "--file"]).arg(libs.join("stand-ins.jar"));

@@ -20,12 +20,19 @@ pub const ARCHIVE: &str = "layer.tar";
 /// servers, which are not available.
 pub fn kafka(line: Line) -> Result<PathBuf> {
     let (jars, recorder, images) = (kafka::jars(line)?, go::build("recorder")?, source("images"));
-    let own = images.join(line.folder());
+    let own = images.join(line.contents().source);
     let inputs = Inputs::code(include_str!("layers.rs")).artefact(&jars).artefact(&recorder);
     let inputs = inputs.files(&own)?.files(&images.join("bin"))?.files(&images.join("control-center"))?;
     artefact(&format!("layer-{}", line.folder()), inputs, |place, log| {
         let tree = place.join("tree");
-        copy(&jars.join("libs"), &tree.join("opt/kafka/libs"))?;
+        if line < Line::V7 {
+            // Where Confluent's images have them. In the other images, Connect starts sooner without searching them for plugins.
+            copy(&jars.join("libs"), &tree.join("usr/share/java/kafka"))?;
+            fs::create_dir_all(tree.join("opt/kafka"))?;
+            symlink("/usr/share/java/kafka", tree.join("opt/kafka/libs"))?;
+        } else {
+            copy(&jars.join("libs"), &tree.join("opt/kafka/libs"))?;
+        }
         copy(&jars.join("agents"), &tree.join("usr/share/java/cp-base-new"))?;
         copy(&jars.join("connect-file"), &tree.join("usr/share/filestream-connectors"))?;
         copy(&images.join("control-center"), &tree.join("etc/confluent-control-center"))?;
@@ -38,7 +45,7 @@ pub fn kafka(line: Line) -> Result<PathBuf> {
         for program in ["kafka-run-class", "kafka-command"] {
             fs::copy(images.join("bin").join(program), bin.join(program))?;
         }
-        if line == Line::V7 {
+        if line <= Line::V7 {
             let docker = tree.join("etc/confluent/docker");
             fs::create_dir_all(&docker)?;
             fs::copy(images.join("bin/run"), docker.join("run"))?;

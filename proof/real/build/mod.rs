@@ -91,10 +91,7 @@ pub fn pause_image() -> Result<PathBuf> {
 
 /// Returns the flag by which the verifiable `producer` or `consumer` (`side`) takes a file with settings.
 pub fn settings_flag(line: Line, side: &str) -> String {
-    match line {
-        Line::V7 => format!("--{side}.config"),
-        Line::V8 => "--command-config".to_string(),
-    }
+    if line < Line::V8 { format!("--{side}.config") } else { "--command-config".to_string() }
 }
 
 /// Returns the class path of a line's Kafka on this machine.

@@ -25,6 +25,7 @@ mod migrating;
 mod minimal_plans;
 mod mistakes;
 mod nodes;
+mod old;
 mod operating;
 mod overlapping_faults;
 mod planning;
@@ -37,6 +38,7 @@ mod scheduling;
 mod securing;
 mod status;
 mod strict;
+mod takeover;
 mod taking_over;
 mod tiering;
 mod upgrading;
@@ -51,7 +53,7 @@ use anyhow::Result;
 use libtest_mimic::{Arguments, Failed, Trial};
 
 use crate::real::Scope;
-use crate::real::build::{self, Minor};
+use crate::real::build::{self, Line, Minor};
 use crate::real::cluster::Cluster;
 use crate::real::cluster::process::tail;
 use crate::real::platform::remove_namespaces;
@@ -168,6 +170,8 @@ pub const CASES: &[&[Case]] = &[
     quorum::CASES,
     upgrading::CASES,
     migrating::CASES,
+    old::CASES,
+    takeover::CASES,
     mistakes::CASES,
 ];
 
@@ -187,6 +191,16 @@ pub fn chosen(scope: Scope, arguments: &Arguments) -> Vec<(&'static Case, Minor)
 
 /// The cases that run the Prometheus Operator.
 const WITH_OPERATOR: [&str; 4] = ["watching::", "alerting::", "rolling::kraft", "rolling::zookeeper"];
+
+/// The cases that import the images of a further line.
+const WITH_IMAGES: [(&str, Line); 6] = [
+    ("old::6_1", Line::V6_1),
+    ("old::6_2", Line::V6_2),
+    ("old::7_4", Line::V7_4),
+    ("takeover::", Line::V6_1),
+    ("takeover::to_8_4", Line::V8_4),
+    ("quorum::unregistered", Line::V8_4),
+];
 
 /// Builds everything that these cases need, so that nothing is built while a case runs.
 pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
@@ -213,6 +227,10 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
         build::go::build("prometheus-operator")?;
         build::go::source_of("prometheus-operator")?;
         build::go::build("prometheus")?;
+    }
+    for (_, line) in WITH_IMAGES.iter().filter(|(start, _)| chosen.iter().any(|(case, _)| case.name.starts_with(start)))
+    {
+        build::image(*line)?;
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("applications::")) {
         build::conda::kcat()?;

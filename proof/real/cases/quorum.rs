@@ -5,11 +5,13 @@ use std::fs;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use serde_json::json;
 
 use super::booting::{BOOT, of};
 use super::failing::{disk_of, under_load};
 use super::migrating::Plan;
 use super::{Case, Shape, Shared, When};
+use crate::real::applier::Applier;
 use crate::real::build::Line;
 use crate::real::client::Client;
 use crate::real::cluster::api::{has, name};
@@ -40,7 +42,35 @@ pub const CASES: &[Case] = &[
             changes(stand, &dynamic, |stand| convert(stand, &platform), |_, _| Ok(()))
         },
     },
+    Case {
+        name: "quorum::unregistered",
+        shape: Shape::Real(Shared::Nothing),
+        when: When::LongNewest,
+        run: unregistered,
+    },
 ];
+
+/// On 8.4, controllers that leave are no longer registered.
+fn unregistered(stand: &mut Stand) -> Result<String> {
+    stand.clear()?;
+    stand.import(Line::V8_4)?;
+    let off = json!({ "enabled": false });
+    let platform = of("kraft", "unregistered", stand, &[]).changed(&json!({
+        "platform": { "version": Line::V8_4.version(), "edition": "community" },
+        "kraft": { "quorum": "dynamic" }, "kafka": { "replicas": 1 },
+        "schemaRegistry": off, "connect": off, "restProxy": off, "ksql": off, "controlCenter": off,
+    }));
+    platform.make_namespace(&stand.cluster)?;
+    stand.changed_to(platform.clone());
+    let cluster = &stand.cluster;
+    Applier::of(cluster, &platform, &[])?.ends(0, &["complete"])?;
+    let smaller = platform.with(&["--set", "kraft.replicas=2"]);
+    Applier::of(cluster, &smaller, &[])?.ends(0, &["is removed from the quorum", "is unregistered", "complete"])?;
+    let list = "kubectl exec -n unregistered orders-kraft-0 -- kafka-cluster list-endpoints --bootstrap-controller localhost:9093";
+    let registered = cluster.shell(cluster.folder(), list)?;
+    ensure!(registered.matches("orders-kraft-").count() == 2, "{registered}");
+    Ok("a controller has left, and is not registered".to_owned())
+}
 
 /// Starts a platform with three controllers and three brokers.
 fn started(stand: &mut Stand, quorum: &str) -> Result<Platform> {

@@ -174,16 +174,11 @@ fn settings(reader: &Reader) -> Result<()> {
 fn benchmark(stand: &mut Stand) -> Result<String> {
     let platform = healthy(stand)?;
     let cluster = &stand.cluster;
-    kubectl(cluster, "scale deployment --all --replicas=0")?;
     kubectl(cluster, "delete jobs --all")?;
-    wait("three pods", Duration::from_secs(120), || {
-        ensure!(cluster.api.pods(NAMESPACE, "")?.len() == 3);
-        Ok(())
-    })?;
     let (few, few_calls) = measure(cluster)?;
     let (nodes, pods) = (platform.pods(cluster, "kafka")?, format!("/api/v1/namespaces/{NAMESPACE}/pods"));
-    for (number, node) in nodes.iter().cycle().take(27).enumerate() {
-        let (name, mut spec) = (format!("orders-more-{number}"), node["spec"].clone());
+    for (number, node) in nodes.iter().cycle().take(25).enumerate() {
+        let (name, mut spec) = (format!("orders-kafka-{}", 100 + number), node["spec"].clone());
         (spec["nodeName"], spec["schedulerName"], spec["affinity"]) = (Value::Null, json!("none"), Value::Null);
         let mut metadata = json!({ "name": name, "labels": node["metadata"]["labels"], "annotations": node["metadata"]["annotations"] });
         // Services and budgets must not count the copy.
@@ -195,10 +190,10 @@ fn benchmark(stand: &mut Stand) -> Result<String> {
         cluster.api.patch(&format!("{pods}/{name}/status"), &json!({ "status": state }))?;
     }
     let (many, many_calls) = measure(cluster)?;
-    ensure!(many_calls <= few_calls, "{few_calls} calls for 3 pods, and {many_calls} for 30");
+    // The copies are problems, which cost the calls for events and for nodes.
+    ensure!(many_calls <= few_calls + 2, "{few_calls} calls for 5 pods, and {many_calls} for 30");
     kubectl(cluster, "delete pods -l app.kubernetes.io/component=copy")?;
-    kubectl(cluster, "scale deployment --all --replicas=1")?;
-    Ok(format!("3 pods: {few}; 30 pods: {many}; {few_calls} and {many_calls} calls"))
+    Ok(format!("5 pods: {few}; 30 pods: {many}; {few_calls} and {many_calls} calls"))
 }
 
 /// Returns the median times as text, and the number of calls.

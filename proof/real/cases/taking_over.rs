@@ -1,4 +1,4 @@
-//! A running release of cp-helm-charts becomes a platform of cpgen, in the steps of the page about it.
+//! A running release of cp-helm-charts becomes a platform of cpgen, in the manual steps that cpgen 0.3 documents.
 
 use std::fs;
 use std::process::Command;

@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use super::downgrade::Downgrade;
 use super::objections::Situation;
+use super::protocol::{Lowering, lowerings};
 use super::pvcs;
 use crate::apply::look::Snapshot;
 use crate::apply::look::facts::{Facts, is_url};
@@ -39,6 +40,7 @@ pub struct Checks {
     /// True if the manifests show already that the restart erases the only copy of something.
     knows_only_copy: bool,
     pub downgrades: Vec<Downgrade>,
+    pub lowerings: Vec<Lowering>,
 }
 
 #[derive(Clone)]
@@ -111,9 +113,10 @@ impl Checks {
     }
 
     /// Returns the checks before a sync of `wanted`. It may bring Secrets with it, so these are not checked.
-    pub fn of_sync(diff: &Diff, snapshot: &Snapshot) -> Checks {
+    pub fn of_sync(diff: &Diff, wanted: &[Object], snapshot: &Snapshot) -> Checks {
+        let lowerings = lowerings(wanted, &Vec::from_iter(restarted(diff)), snapshot);
         let live = restarted(diff).filter_map(|name| snapshot.find(&name));
-        Checks::of_pods(live.flat_map(|live| StoppingPod::all(live, None, &[])).collect(), diff)
+        Checks { lowerings, ..Checks::of_pods(live.flat_map(|live| StoppingPod::all(live, None, &[])).collect(), diff) }
     }
 
     pub fn of_stage(situation: &Situation) -> Checks {
@@ -138,7 +141,8 @@ impl Checks {
             let live = inventory.get(&ObjectRef::of(&manifest.value)).unwrap_or(&manifest.value);
             StoppingPod::all(live, Some(manifest), &external)
         });
-        Checks { warns_of_outage: !stops_all, ..Checks::of_pods(pods.collect(), &transition.diff) }
+        let lowerings = lowerings(stage.wanted(), &Vec::from_iter(names.iter().cloned()), inventory.snapshot);
+        Checks { warns_of_outage: !stops_all, lowerings, ..Checks::of_pods(pods.collect(), &transition.diff) }
     }
 
     /// Returns what is checked again just before one pod stops, or before all of them roll.
@@ -147,6 +151,7 @@ impl Checks {
             stopping: self.stopping.iter().filter(|own| pod.is_none_or(|pod| own.is(pod))).cloned().collect(),
             knows_only_copy: self.knows_only_copy,
             downgrades: self.downgrades.iter().filter(|_| pod.is_none()).cloned().collect(),
+            lowerings: self.lowerings.iter().filter(|_| pod.is_none()).cloned().collect(),
             ..Checks::default()
         }
     }
@@ -166,6 +171,9 @@ impl Checks {
         self.judge_requirements(facts, &mut findings)?;
         for (downgrade, level) in self.downgrades.iter().zip(facts.metadata_level.iter().cycle()) {
             downgrade.judge(level, &mut findings)?;
+        }
+        for (lowering, brokers) in self.lowerings.iter().zip(facts.spoken.iter().cycle()) {
+            lowering.judge(brokers, &mut findings)?;
         }
         self.judge_claims(facts, &mut findings);
         match &facts.partitions {

@@ -14,6 +14,7 @@ mod course;
 mod downgrade;
 mod interference;
 mod objections;
+mod protocol;
 mod pvcs;
 mod restart;
 mod review;
@@ -44,7 +45,7 @@ pub(super) use interference::interference;
 pub(crate) use review::{Change, review};
 pub(super) use route::{Ending, Route, Task};
 pub(crate) use staging::{Sides, Stages};
-pub(super) use steps::{Step, has_ended, lacks_claim};
+pub(super) use steps::{BeforePod, Step, has_ended, lacks_claim};
 
 /// What the user asks for.
 pub(crate) enum Goal {

@@ -22,7 +22,7 @@ use crate::cluster::ObjectRef;
 use crate::manifest::json::text;
 use crate::model::resolved::STAGE_LABEL;
 use crate::observe::owner;
-use crate::plan::format::{Action, RESTORED_FROM, revision};
+use crate::plan::format::{Action, RESTORED_FROM, fingerprint, revision};
 use crate::plan::{Transition, of_id};
 
 /// A stage, and the cluster just before it.
@@ -39,7 +39,7 @@ pub struct Situation<'s> {
 pub struct Replacements {
     /// Objects of another program that belong to the platform afterwards.
     pub adopted: BTreeSet<ObjectRef>,
-    /// StatefulSets that are deleted without their pods, and made again.
+    /// Workloads that are deleted without their pods, and made again.
     pub orphaned: BTreeSet<ObjectRef>,
     /// Other objects that are deleted and made again.
     pub deleted: BTreeSet<ObjectRef>,
@@ -65,8 +65,11 @@ impl<'s> Situation<'s> {
                 }
                 Action::TakeOver { objects, .. } => {
                     replacements.adopted.extend(objects.iter().filter(is_foreign).cloned());
-                    let sets = objects.iter().filter(is_foreign).filter(|name| name.is_stateful_set());
-                    replacements.orphaned.extend(sets.cloned());
+                    let changes_hands =
+                        |name: &&ObjectRef| inventory.get(name).is_some() && is_foreign(name) != stage.hands_back(name);
+                    replacements
+                        .orphaned
+                        .extend(objects.iter().filter(|name| name.is_workload()).filter(changes_hands).cloned());
                 }
                 Action::Delete { objects } => replacements.deleted.extend(objects.iter().filter(is_foreign).cloned()),
                 _ => {}
@@ -174,7 +177,8 @@ pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objectio
         );
         objections.push(Objection::new(RiskName::UNEXPECTED_STATE, text));
     }
-    let is_given = |name: &ObjectRef| replacements.adopted.contains(name) || replacements.contains(name);
+    let is_given =
+        |name: &ObjectRef| replacements.adopted.contains(name) || replacements.contains(name) || stage.hands_back(name);
     let foreign: Vec<_> =
         inventory.objects.keys().filter(|name| inventory.is_foreign(name) && !is_given(name)).collect();
     if !foreign.is_empty() {
@@ -254,8 +258,13 @@ fn of_action(action: &Action, situation: &Situation) -> Result<Vec<Objection>> {
     let Situation { stage, inventory, replacements, .. } = situation;
     match action {
         Action::TakeOver { objects, revisions } => {
-            let has_changed = |name: &&ObjectRef| revisions.get(*name) != inventory.get(name).map(revision).as_ref();
-            let sets = objects.iter().filter(|name| name.is_stateful_set() && replacements.adopted.contains(name));
+            let has_changed = |name: &&ObjectRef| {
+                let is_same = |live: &Value| {
+                    [revision(live), fingerprint(live)].iter().any(|own| revisions.get(*name) == Some(own))
+                };
+                !stage.hands_back(name) && !inventory.get(name).is_some_and(is_same)
+            };
+            let sets = objects.iter().filter(|name| name.is_workload() && replacements.adopted.contains(name));
             let text =
                 |name| format!("{name} has changed since the plan has read it; run the import and the plan again");
             Ok(sets.filter(has_changed).map(|name| Objection::new(RiskName::UNEXPECTED_STATE, text(name))).collect())

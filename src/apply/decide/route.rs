@@ -18,14 +18,16 @@
 use std::sync::Arc;
 
 use kube_verdict::pod::pod_template;
+use serde_json::Value;
 
 use super::objections;
 use crate::apply::look::Needs;
-use crate::apply::look::inventory::{Inventory, values_of};
+use crate::apply::look::inventory::{Inventory, label, values_of};
 use crate::apply::store::record::{Progress, State};
 use crate::apply::store::revisions::Span;
 use crate::apply::{Error, Folders, LoadedPlan, Result};
-use crate::manifest::Object;
+use crate::manifest::{Object, ObjectRef};
+use crate::model::resolved::PLATFORM_LABEL;
 use crate::plan::format::{Edge, Rollback, Stage};
 use crate::plan::{Saved, Side, summary};
 
@@ -109,6 +111,12 @@ impl StageRun {
 
     pub fn previous(&self) -> &[Object] {
         self.folder(&self.from)
+    }
+
+    /// True if it leads to an object of this name that is another program's, as the rollback of a takeover does.
+    pub fn hands_back(&self, name: &ObjectRef) -> bool {
+        let is_foreign = |object: &&Value| label(object, PLATFORM_LABEL).is_none();
+        self.is_rollback && values_of(self.wanted()).filter(is_foreign).any(|object| ObjectRef::of(object) == *name)
     }
 }
 

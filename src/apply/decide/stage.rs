@@ -12,7 +12,7 @@ use kube_verdict::diff::{Fate, Status, report};
 
 use super::objections::{self, Situation};
 use super::route::{Route, StageRun, Task};
-use super::{Checks, Decision, Inputs, Standing, Step, cancel, downgrade, pvcs, steps};
+use super::{Checks, Decision, Inputs, Standing, Step, cancel, downgrade, protocol, pvcs, steps};
 use crate::apply::look::inventory::{Inventory, carried, is_node_set, is_protected, is_up, values_of};
 use crate::apply::store::record::{Record, State, digest};
 use crate::apply::store::running::VERSION;
@@ -37,6 +37,10 @@ pub fn decide(route: &Route, number: usize, stage: &StageRun, standing: &Standin
     let mut remaining = route.tasks[number..].iter().filter_map(Task::stage);
     let mut checks = Checks::of_stage(&situation);
     // No stage begins if a later one cannot go back.
+    checks.lowerings.extend(remaining.clone().skip(1).filter(|later| later.is_rollback).flat_map(|later| {
+        let restarted = later.edge.restarts.iter().map(|restart| ObjectRef::stateful_set(&restart.workload));
+        protocol::lowerings(later.wanted(), &Vec::from_iter(restarted), snapshot)
+    }));
     checks.downgrades = downgrade::of_stages(remaining.clone(), snapshot, &route.way_forward, options.is_runner);
 
     let mut decision = Decision { objections, checks, mode: inventory.mode.clone(), ..Decision::empty(standing) };

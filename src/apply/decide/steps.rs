@@ -18,7 +18,7 @@ use crate::manifest::json::text;
 use crate::manifest::{Object, is_carried_values, keep_marks};
 use crate::model::resolved::STAGE_LABEL;
 use crate::observe::rollout::{has, has_succeeded, is_observed, pods_of};
-use crate::plan::format::Action;
+use crate::plan::format::{Action, Check};
 use crate::plan::{of_id, stage_of};
 
 /// A step that deletes names objects of the snapshot. It deletes each only if that still has the same UID.
@@ -56,7 +56,7 @@ pub enum Step {
     Prune(Vec<ObjectRef>),
     Create(Vec<Value>),
     Apply(Vec<Value>),
-    ReplacePods(ObjectRef),
+    ReplacePods(ObjectRef, Option<BeforePod>),
     /// Stops these pods one at a time.
     Restart(Vec<Value>),
     /// Tells these nodes that all of them stop, so that their preStop hooks do not wait for each other.
@@ -66,6 +66,14 @@ pub enum Step {
     WaitUntilGone(Vec<Value>),
     /// Looks whether the cluster is still as the task has left it.
     Verify,
+}
+
+/// What has to pass before each pod that is Ready stops.
+pub enum BeforePod {
+    /// All other servers of ZooKeeper serve.
+    Ensemble,
+    /// A [`Step::RunJob`].
+    Job(Box<Step>),
 }
 
 impl Step {
@@ -281,7 +289,14 @@ pub fn of_action(
             let stays = values_of(stage.wanted()).chain(inventory.staying(stage.wanted())).map(ObjectRef::of).collect();
             vec![Step::Prune(known.difference(&stays).cloned().collect())]
         }
-        Action::ReplacePods { stateful_set, .. } => vec![Step::ReplacePods(ObjectRef::stateful_set(stateful_set))],
+        Action::ReplacePods { stateful_set, check, .. } => {
+            let check = match check {
+                Some(Check::Job { job }) => Some(BeforePod::Job(Box::new(job_of(job, situation)?))),
+                Some(Check::Ensemble) => Some(BeforePod::Ensemble),
+                None => None,
+            };
+            vec![Step::ReplacePods(ObjectRef::stateful_set(stateful_set), check)]
+        }
         Action::Wait { objects } => {
             // A run that was killed just after it had made a StatefulSet again has left no diff that asks for this.
             let is_planned = |set: &Value| {
@@ -294,18 +309,24 @@ pub fn of_action(
                     && pods_of(set, &inventory.snapshot.pods).iter().any(|pod| lacks_claim(set, pod))
             };
             let replace =
-                values_of(stage.wanted()).filter(has_old_pods).map(|set| Step::ReplacePods(ObjectRef::of(set)));
+                values_of(stage.wanted()).filter(has_old_pods).map(|set| Step::ReplacePods(ObjectRef::of(set), None));
             let later: Vec<ObjectRef> =
                 values_of(stage.wanted()).filter(|job| has_label(job, &postponed)).map(ObjectRef::of).collect();
             // A Job that has succeeded may expire at any moment.
             let is_open = |name: &&ObjectRef| !(later.contains(name) || name.is_job() && settled.contains(name));
             let mut names: Vec<ObjectRef> = objects.iter().filter(is_open).cloned().collect();
+            let following = stage.edge.actions.iter().skip_while(|other| !std::ptr::eq(*other, action));
+            let later_sets = Vec::from_iter(following.filter_map(|other| match other {
+                Action::ReplacePods { stateful_set, .. } => Some(ObjectRef::stateful_set(stateful_set)),
+                _ => None,
+            }));
+            let is_replaced_later = |name: &ObjectRef| later_sets.contains(name);
             // The cluster may differ from the folder before, so that more workloads change than the plan has seen.
             names.extend(
                 changing(situation)
                     .filter(|(_, object)| is_workload(object))
                     .map(|(name, _)| name)
-                    .filter(|name| !objects.contains(name)),
+                    .filter(|name| !objects.contains(name) && !is_replaced_later(name)),
             );
             replace.chain([Step::Wait(names, stage.is_staged)]).collect()
         }

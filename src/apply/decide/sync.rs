@@ -63,7 +63,7 @@ impl Chooser<'_> {
     pub fn leave_to_tool(&mut self, objects: &[Object], risks: Vec<Objection>, diff: &Diff) -> Way {
         let snapshot = self.inputs.snapshot;
         self.course.objections.extend(risks.into_iter().chain(pvcs::orphaned(snapshot, objects)));
-        self.course.checks = Checks::of_sync(diff, snapshot);
+        self.course.checks = Checks::of_sync(diff, objects, snapshot);
         self.course.checks.downgrades = downgrade::of_sync(objects, snapshot);
         Way::LeftToTool
     }

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use kube_verdict::text::Quantity;
 use serde_json::{Value, json};
 
-use super::decide::{Decision, Step, has_ended};
+use super::decide::{BeforePod, Decision, Step, has_ended};
 use super::look::fields::{Manifests, handed_over};
 use super::look::inventory::is_deleted;
 use super::look::{Snapshot, unless_forbidden};
@@ -24,6 +24,7 @@ use super::{Error, Result, listed, shortened};
 use crate::cluster::{ApplyMode, Cascade, ErrorKind, ObjectRef, Patch, references};
 use crate::manifest::json::text;
 use crate::observe::history::Outcome;
+use crate::observe::rollout::has;
 use wait::Waiter;
 
 /// What has to hold before a step. Each gate includes those above it.
@@ -113,9 +114,12 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::Prune(names) => self.prune(names)?,
             Step::Create(objects) => kubectl.create(namespace, &Vec::from_iter(objects), false)?,
             Step::Apply(objects) => self.apply(objects, mode)?,
-            Step::ReplacePods(set) => {
-                pods::replace(waiter, set, &mut |pod| (self.guard)(&self.expected, Gate::Pod(pod)))?
-            }
+            Step::ReplacePods(set, check) => pods::replace(waiter, set, check.as_ref(), &mut |pod| {
+                if let Some(BeforePod::Job(job)) = check.as_ref().filter(|_| has(pod, "Ready")) {
+                    self.execute(job, mode, waiter)?;
+                }
+                (self.guard)(&self.expected, Gate::Pod(pod))
+            })?,
             Step::Restart(pods) => {
                 pods::restart(waiter, pods, &mut |pod| (self.guard)(&self.expected, Gate::Pod(pod)))?
             }
@@ -244,7 +248,7 @@ fn gate(step: &Step) -> Option<Gate<'static>> {
         | Step::Rehearse { .. }
         | Step::HandOver { .. }
         | Step::MarkPvcs(_)
-        | Step::ReplacePods(_)
+        | Step::ReplacePods(..)
         | Step::Restart(_)
         | Step::Wait(..)
         | Step::WaitUntilGone(_) => None,
@@ -265,7 +269,7 @@ fn state_during(step: &Step) -> Option<String> {
             listed(names)
         )),
         Step::Remove(names, Cascade::Background) => Some(format!("Kubernetes goes on deleting {}", shortened(names))),
-        Step::ReplacePods(set) => {
+        Step::ReplacePods(set, _) => {
             Some(format!("some pods of {set} have not been replaced yet, and Kubernetes will not replace them"))
         }
         Step::PatchPvcs(..) => Some("Kubernetes continues to expand the PVCs".to_owned()),

@@ -19,18 +19,22 @@ use serde_json::{Value, json};
 use super::headway::Headway;
 use super::wait::{FOLLOW, Look, PAUSE, Waiter, short};
 use super::{delete, uid};
-use crate::apply::decide::lacks_claim;
+use crate::apply::decide::{BeforePod, lacks_claim};
 use crate::apply::look::inventory::{is_deleted, label};
 use crate::apply::session::Session;
 use crate::apply::{Error, Result};
 use crate::cluster::{Cascade, ErrorKind, Exec, ObjectRef, Patch, Query};
 use crate::manifest::json::text;
+use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::rollout::{Rollout, has, is_observed, pods_of};
-use crate::observe::{self, pod, reason, roll};
+use crate::observe::{self, Fact, pod, reason, roll};
 
 /// The preStop hooks of pools take turns by the clock. That is not needed while one run with the lock stops all pods. The hook
 /// still waits while another node is away.
 const END_TURNS: &str = ": >/tmp/turn";
+
+/// Ends the wait of the hook. It cannot ask the brokers of a chart, for which a Job has just answered.
+const END_WAIT: &str = ": >/tmp/stop";
 
 /// The longest time between two looks. No watch reports a change of an ISR.
 const AGAIN: Duration = Duration::from_secs(3);
@@ -138,11 +142,7 @@ impl Stopper<'_> {
         self.session.if_interrupted(&state, "starts again with the first pod");
         // A pod that was not Ready has not passed the checks, so it waits for its turn.
         if pod::component(pod) == "kafka" && pod::is_ready(pod) {
-            let (container, timeout) = (pod::main(pod)["name"].as_str(), Duration::from_secs(10));
-            let (namespace, pod) = (cluster.namespace.as_str(), pod::name(pod));
-            // If this fails, the pod only waits for its turn.
-            let _ =
-                cluster.kubectl.exec(&Exec { namespace, pod, container, script: END_TURNS, arguments: &[], timeout });
+            tell_hook(self.session, pod, END_TURNS);
         }
         Ok(true)
     }
@@ -153,6 +153,13 @@ impl Stopper<'_> {
         let budgets = cluster.list(&Query::new(Some(&cluster.namespace), &["poddisruptionbudget.policy"]));
         budgets.is_ok_and(|budgets| roll::is_never_evicted(pod, &budgets))
     }
+}
+
+/// Shortens the preStop hook of a broker. If this fails, the pod only waits longer.
+fn tell_hook(session: &Session, pod: &Value, script: &str) {
+    let (container, timeout) = (pod::main(pod)["name"].as_str(), Duration::from_secs(10));
+    let (namespace, pod) = (session.cluster.namespace.as_str(), pod::name(pod));
+    let _ = session.cluster.kubectl.exec(&Exec { namespace, pod, container, script, arguments: &[], timeout });
 }
 
 /// Writes the files that stopping.sh reads. A changed pod makes its kubelet fetch the ConfigMap at once.
@@ -178,10 +185,10 @@ pub fn announce_stop(session: &Session, pods: &[Value]) -> Result<()> {
 
 /// Deletes the pods that their StatefulSet does not replace, one at a time, each when all others have been available for
 /// `minReadySeconds`. These are the pods that lack a PVC, and with `OnDelete` all old ones.
-pub fn replace(waiter: &Waiter, name: &ObjectRef, may_stop: &mut MayStop) -> Result<()> {
+pub fn replace(waiter: &Waiter, name: &ObjectRef, check: Option<&BeforePod>, may_stop: &mut MayStop) -> Result<()> {
     let session @ Session { cluster, console, .. } = waiter.session;
     let mut stable_since: Option<Duration> = None;
-    let (mut why, mut headway) = (String::new(), Headway::default());
+    let (mut why, mut headway, mut deleted) = (String::new(), Headway::default(), 0);
     waiter.until(Some(&cluster.query(&["statefulset.apps"])), |turn| {
         let Some(set) = cluster.get(std::slice::from_ref(name))?.pop() else {
             return Ok(Look::Complete);
@@ -207,19 +214,33 @@ pub fn replace(waiter: &Waiter, name: &ObjectRef, may_stop: &mut MayStop) -> Res
             let advance = headway.of_objects(cluster, &[&set], &pods, turn.waited).pop().flatten();
             why = advance.unwrap_or_else(|| reason(cluster.kubectl, &set, &pods, &waiter.warnings()));
         }
-        console.show(&short(name), &rollout, &why);
         let settled = Duration::from_secs(set["spec"]["minReadySeconds"].as_u64().unwrap_or(0));
-        let mut again = stable_since.map_or(FOLLOW, |since| (since + settled).saturating_sub(turn.waited));
-        if let Some(next) = old.first().filter(|_| again.is_zero()) {
+        // No watch reports on a StatefulSet of another program.
+        let longest = if label(&set, PLATFORM_LABEL).is_some() { FOLLOW } else { AGAIN };
+        let mut again = stable_since.map_or(longest, |since| (since + settled).saturating_sub(turn.waited));
+        let next = old.first().filter(|_| again.is_zero());
+        if let Some(next) = next.filter(|next| matches!(check, Some(BeforePod::Ensemble)) && has(next, "Ready")) {
+            match observe::ensemble_obstacle(cluster.kubectl, &cluster.namespace, next, &pods_of(&set, &pods)) {
+                Fact::Known(obstacle) => why = obstacle.unwrap_or_default(),
+                Fact::Unknown(reason) => console.say(format!("not checked: the quorum of ZooKeeper, because {reason}")),
+            }
+        }
+        console.show(&short(name), &rollout, &why);
+        if let Some(next) = next.filter(|_| why.is_empty()) {
             may_stop(next)?;
             // A call that fails may still have deleted the pod.
-            (stable_since, again) = (None, FOLLOW);
+            (stable_since, again, deleted) = (None, longest, deleted + 1);
             delete(session, &[next], Cascade::Background)?;
+            if matches!(check, Some(BeforePod::Job(_))) && pod::component(next) == "kafka" {
+                tell_hook(session, next, END_WAIT);
+            }
+        } else if next.is_some() {
+            again = AGAIN;
         }
         Ok(if is_complete {
             Look::Complete
         } else {
-            Look::Waiting { state: format!("{done} {}", headway.steps), again }
+            Look::Waiting { state: format!("{done} {deleted} {}", headway.steps), again }
         })
     })
 }

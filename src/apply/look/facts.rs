@@ -11,7 +11,7 @@ use crate::apply::decide::Checks;
 use crate::cluster::{ObjectRef, Outline};
 use crate::manifest::json::text;
 use crate::observe::rollout::Rollout;
-use crate::observe::{self, Fact, MetadataLevel, Partitions};
+use crate::observe::{self, Fact, MetadataLevel, Partitions, Spoken};
 
 /// The answers to [`Checks`]. What they have not asked for is `None` or empty.
 #[derive(Default)]
@@ -24,6 +24,7 @@ pub struct Facts {
     /// The PVCs of the pods that stop. `None` if the user may not read them.
     pub claims: Option<Vec<Value>>,
     pub metadata_level: Option<MetadataLevel>,
+    pub spoken: Option<Fact<Vec<Spoken>>>,
     pub partitions: Option<Fact<Partitions>>,
 }
 
@@ -58,9 +59,10 @@ impl Connection<'_> {
         let claims = checks.stopping.iter().flat_map(|pod| &pod.claims).map(|claim| ObjectRef::pvc(claim));
         facts.claims = unless_forbidden(kubectl.get(namespace, &Vec::from_iter(claims)))?;
         let needs_partitions = checks.needs_partitions();
-        if needs_partitions || !checks.downgrades.is_empty() {
+        if needs_partitions || !checks.downgrades.is_empty() || !checks.lowerings.is_empty() {
             let pods = self.list(&self.query(&["pod"]))?;
             facts.partitions = needs_partitions.then(|| observe::partitions(*kubectl, namespace, &pods));
+            facts.spoken = checks.lowerings.first().map(|_| observe::spoken(*kubectl, namespace, &pods));
             facts.metadata_level =
                 checks.downgrades.first().map(|_| observe::metadata_level(*kubectl, namespace, &pods));
         }

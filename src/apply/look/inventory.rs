@@ -9,6 +9,7 @@ use serde_json::Value;
 use super::Snapshot;
 use super::fields::{self, LAST_APPLIED, Manifests, is_applied_on_server};
 use crate::cluster::{ApplyMode, ObjectRef};
+pub(crate) use crate::manifest::is_workload;
 use crate::manifest::json::text;
 use crate::manifest::{CHECKSUM_ANNOTATION, Object, drop_marks, is_carried_values, is_kept, is_runner};
 use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
@@ -53,10 +54,6 @@ pub fn values_of(objects: &[Object]) -> impl Iterator<Item = &Value> {
 
 pub fn label<'v>(object: &'v Value, key: &str) -> Option<&'v str> {
     object["metadata"]["labels"][key].as_str()
-}
-
-pub fn is_workload(object: &Value) -> bool {
-    object["kind"] == "StatefulSet" || object["kind"] == "Deployment"
 }
 
 /// True if all pods of a workload are Ready.

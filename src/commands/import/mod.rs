@@ -1,6 +1,6 @@
 mod platform;
 
-pub(super) use platform::release;
+pub(super) use platform::{objects, release};
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -16,7 +16,8 @@ use crate::model::component::provisioning::Loaded;
 use crate::model::part::format::platform_name;
 use crate::model::part::version::platform_version;
 use crate::pipeline;
-use crate::plan::{Release, Side};
+use crate::plan::Side;
+use crate::plan::bitnami::Release;
 use crate::render::Templates;
 use crate::secrets::Folder;
 
@@ -79,10 +80,14 @@ pub fn in_place(args: &cli::Bitnami, output: &mut Output) -> Result<(), Failure>
     Ok(())
 }
 
-/// Reads the release that `cpgen plan takeover` starts from.
-pub fn release(file: &Path, name: Option<&String>) -> Result<Release, Failure> {
-    let (input, _) = read(&[file.to_owned()])?;
-    let (conversion, kept) = bitnami::in_place(&input, &Options { cluster: name.cloned(), ..Options::default() })?;
+/// Reads the objects that `cpgen plan takeover` starts from.
+pub fn objects(file: &Path) -> Result<Input, Failure> {
+    Ok(read(&[file.to_owned()])?.0)
+}
+
+/// Returns the release of Bitnami's chart among them.
+pub fn release(input: &Input, name: Option<&String>) -> Result<Release, Failure> {
+    let (conversion, kept) = bitnami::in_place(input, &Options { cluster: name.cloned(), ..Options::default() })?;
     let (Imported { text, .. }, _) = conversion.settle(|text| check(text, |_| ()))?;
     let tree = input::tree_of(
         &Source::new("the values of the release", text),

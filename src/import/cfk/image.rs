@@ -3,6 +3,7 @@
 use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, Writer};
 use crate::import::platform::{Conversion, version};
+use crate::model::part::lines::Feature;
 use crate::model::part::version::{minor, platform_version};
 
 /// Returns the repository and the tag of an image, without its digest.
@@ -25,7 +26,7 @@ fn version_of(hit: &Hit) -> Option<String> {
 /// Sets version and edition from the image of the brokers. Both operators run the enterprise edition.
 pub fn platform(c: &mut Conversion, image: &Hit, had_kraft: bool) {
     let old = version_of(image);
-    let is_later = old.as_deref().and_then(minor) >= Some((8, 0));
+    let is_later = old.as_deref().and_then(minor) >= Some(Feature::NoZookeeper.first().minor());
     version::set(c, image, old, had_kraft || is_later);
     c.draft.set(&["platform", "edition"], "enterprise", "as in the source; it needs a license after 30 days");
 }

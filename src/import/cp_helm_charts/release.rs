@@ -11,6 +11,7 @@ use crate::import::engine::draft::Draft;
 use crate::import::engine::report::{Fate, Line, Report};
 use crate::import::engine::write::write;
 use crate::import::engine::{Writer, helm, walk};
+use crate::model::part::lines;
 use crate::values::{Node, Tree};
 
 /// The options of an import on the command line.
@@ -87,6 +88,12 @@ impl<'a> Release<'a> {
         }
     }
 
+    /// True if it keeps brokers of a version that cpgen does not render.
+    pub fn is_too_old(&self) -> bool {
+        let tag = self.part("cp-kafka").and_then(|part| helm::text(part.get(&["imageTag"])?));
+        self.adopts() && self.has("cp-kafka") && tag.is_some_and(|tag| is_version(&tag) && !is_known(&tag))
+    }
+
     /// True if names, disks and addresses of the release are kept.
     pub fn adopts(&self) -> bool {
         !self.options.fresh
@@ -122,7 +129,7 @@ fn is_version(tag: &str) -> bool {
 
 /// True if cpgen renders this version: 6.0 or newer. The images of 6.0 are configured like later ones.
 pub fn is_known(tag: &str) -> bool {
-    is_version(tag) && minor(tag) >= (6, 0)
+    is_version(tag) && minor(tag) >= lines::Line::OLDEST.minor()
 }
 
 /// Returns the major and minor version.
@@ -206,7 +213,7 @@ fn head(release: &Release, found: &ReleaseValues) -> Draft {
     }
     draft.set(&["platform", "version"], release.version.as_str(), "");
     let edition = if release.enterprise { "enterprise" } else { "community" };
-    draft.set(&["platform", "edition"], edition, "what the image of the brokers is");
+    draft.set(&["platform", "edition"], edition, "which images and reporters it has; only cp-server needs a licence");
     draft.set(&["platform", "metadata"], "zookeeper", "the chart knows nothing else");
     draft.section("images");
     for chart in CHARTS {

@@ -6,6 +6,7 @@ use super::Conversion;
 use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, Writer};
 use crate::model::Values;
+use crate::model::part::lines::{Feature, Line};
 use crate::model::part::version::{BRIDGE, PlatformVersion, platform_version};
 
 /// Returns the version of Confluent Platform that contains a version of Apache Kafka, such as `3.9.0-debian-12-r1`.
@@ -13,7 +14,8 @@ pub fn of_kafka(text: &str) -> Option<String> {
     let kafka = Version::parse(text)?;
     // Kafka 2.5 is in Confluent Platform 5.5.
     let (major, minor) = if kafka < Version::OLDEST { (5, kafka.minor) } else { kafka.platform() };
-    Some(if (major, minor) == (7, 9) { BRIDGE.to_owned() } else { format!("{major}.{minor}.0") })
+    let is_bridge = (major, minor) == Feature::Kraft.first().minor();
+    Some(if is_bridge { BRIDGE.to_owned() } else { format!("{major}.{minor}.0") })
 }
 
 /// Sets the version and the store of the metadata. `old` is the source's version, as one of Confluent Platform, and `hit` the
@@ -30,7 +32,7 @@ pub fn set(c: &mut Conversion, hit: &Hit, old: Option<String>, had_kraft: bool) 
     };
     let (version, fate) = match (c.options.upgrade_to.clone(), known) {
         (Some(wanted), _) => (wanted, Fate::Dropped("--upgrade-to replaces it".into())),
-        (None, Some(old)) if old.minor() < (6, 0) => {
+        (None, Some(old)) if old.minor() < Line::OLDEST.minor() => {
             way_up(format!("this is as old as Confluent Platform {}, and cpgen begins with 6.0 (Kafka 2.6)", old.0))
         }
         (None, Some(old)) if had_kraft && !old.has_kraft() => way_up(format!(
@@ -54,18 +56,18 @@ pub fn set(c: &mut Conversion, hit: &Hit, old: Option<String>, had_kraft: bool) 
 
 /// Raises the version for a listener with TLS, which `hit` asks for, if its Kafka reads no PEM files.
 pub(super) fn with_pem(c: &mut Conversion, hit: &Hit) {
-    const FIRST: &str = "6.1.0";
-    if c.version.minor() < (6, 1) {
-        c.version = PlatformVersion(FIRST.into());
-        c.draft.set(&["platform", "version"], FIRST, "the first that reads PEM files");
-        c.open(&hit.implied("version"), format!("cpgen's TLS needs Kafka 2.7, so the new platform has {FIRST}"));
+    let first = Feature::Pem.first().patch;
+    if !c.version.has(Feature::Pem) {
+        c.version = PlatformVersion(first.into());
+        c.draft.set(&["platform", "version"], first, "the first that reads PEM files");
+        c.open(&hit.implied("version"), format!("cpgen's TLS needs Kafka 2.7, so the new platform has {first}"));
     }
 }
 
 /// Gives the Job newer clients than those of an old platform, which it cannot use.
 pub(super) fn provisioning(c: &mut Conversion) {
     let work: [&[&str]; 5] = [&["topics"], &["users"], &["connectors"], &["schemas"], &["kafka", "authorization"]];
-    if c.version.minor() < (7, 1) && work.iter().any(|path| c.has(path)) {
+    if !c.version.has(Feature::ProvisioningClients) && work.iter().any(|path| c.has(path)) {
         c.draft.set(&["provisioning", "version"], BRIDGE, "the Job needs newer clients");
     }
 }

@@ -11,6 +11,7 @@ use crate::import::platform::input::Object;
 use crate::import::platform::listeners::Security;
 use crate::import::platform::properties::{self, Settings};
 use crate::import::platform::{Conversion, Row, To, names, pod, process, security};
+use crate::model::part::lines::Feature;
 
 const PLUGINS: To = To::Open("cpgen builds no image: name each plugin in connect.plugins, as docs/connect.md shows");
 
@@ -129,7 +130,9 @@ fn providers(c: &mut Conversion, settings: &mut Settings) {
     for name in names.split(',').map(str::trim).filter(|name| !name.is_empty()) {
         let property = format!("config.providers.{name}.class");
         match settings.0.get_mut(&property) {
-            Some((class, _)) if class == "io.strimzi.kafka.EnvVarConfigProvider" && c.version.minor() >= (7, 5) => {
+            Some((class, _))
+                if class == "io.strimzi.kafka.EnvVarConfigProvider" && c.version.has(Feature::EnvProvider) =>
+            {
                 *class = "org.apache.kafka.common.config.provider.EnvVarConfigProvider".into();
             }
             Some((class, hit)) if class.starts_with("io.strimzi.") => {

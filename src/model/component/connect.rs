@@ -15,6 +15,7 @@ use crate::model::part::expose::Expose;
 use crate::model::part::format::{Replicas, Seconds};
 use crate::model::part::http::{HttpLogins, HttpTls};
 use crate::model::part::interface::Interface;
+use crate::model::part::lines::Feature;
 use crate::model::part::logging::{Level, Logging};
 use crate::model::part::plugin::Plugin;
 use crate::model::part::resources::{HeapRule, Resources};
@@ -93,9 +94,6 @@ pub const PORT: u32 = 8083;
 /// no certificate holds.
 const WORKERS_PORT: u32 = 8084;
 const WORKERS: &str = "workers";
-
-/// The first version that keeps its file connectors in a separate folder, outside the image's `plugin.path`.
-const FILE_STREAM: (u32, u32) = (7, 2);
 
 const DERIVED: &[(&str, &str)] = &[
     ("bootstrap.servers", "kafka or external.kafka.bootstrap"),
@@ -193,8 +191,7 @@ fn instance<'a>(
         tag: version.0.clone(),
         java: Java { prefix: "KAFKA", heap: HeapRule { percent: 75, at_most: 31 << 30 }, log4j2: version.has_log4j2() },
         ports: vec![NamedPort::new("rest", PORT)],
-        // `GET /health` exists from Kafka 3.9 on (KIP-1017).
-        probes: if version.minor() >= (7, 9) {
+        probes: if version.has(Feature::ConnectHealth) {
             [answers("/health"), answers("/health"), Handler::Tcp("rest")]
         } else {
             [Handler::Tcp("rest"), answers("/connectors"), Handler::Tcp("rest")]
@@ -252,7 +249,7 @@ pub(crate) const CONVERTERS: [&str; 2] = ["key.converter", "value.converter"];
 
 fn properties(context: &Context, plan: &InstancePlan, group: &str, kafka: &Kafka, http: HttpSecurity) -> Properties {
     let mut plugins = vec!["/usr/share/java", "/usr/share/confluent-hub-components"];
-    if context.version(&plan.workload.version).minor() >= FILE_STREAM {
+    if context.version(&plan.workload.version).has(Feature::SeparateFileConnectors) {
         plugins.push("/usr/share/filestream-connectors");
     }
     let (listeners, advertised) = match http.tls {

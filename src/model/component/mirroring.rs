@@ -10,6 +10,7 @@ use super::derived::{
 };
 use super::{Component, License};
 use crate::model::mirror::{Names, connector_names, listed};
+use crate::model::part::lines::Feature;
 use crate::model::resolved::{Context, DEPLOYMENT, Files, Instance, InstancePlan, STAGE_ROLE, SecretFiles};
 use crate::model::task::{MirrorStep, Task};
 
@@ -30,9 +31,6 @@ pub const COMPONENT: Component = Component {
     interfaces: None,
     resolve,
 };
-
-/// The first version whose clients ask for many consumer groups at once.
-const FIRST: (u32, u32) = (7, 3);
 
 /// The prefix of the properties for the source.
 const SOURCE: &[&str] = &["source."];
@@ -83,7 +81,7 @@ fn instance(
     let mirror = values.mirrors.get(name)?;
     // The program serves its metrics without an exporter.
     let shared = program_workload(context);
-    check_program(context, &shared, FIRST, "the program for mirrors", findings);
+    check_program(context, &shared, Feature::OperationClients, "the program for mirrors", findings);
     let mut instance = Instance::new(context, plan);
     let program = format!("{}-program", instance.name);
     add_program(&mut instance, program, true);

@@ -12,6 +12,7 @@ use super::derived::{
 };
 use super::{Component, License};
 use crate::model::part::format::Port;
+use crate::model::part::lines::Feature;
 use crate::model::part::resources::Resources;
 use crate::model::part::workload::Exporter;
 use crate::model::resolved::{Context, DEPLOYMENT, Files, Instance, check_resources};
@@ -163,9 +164,6 @@ pub const COMPONENT: Component = Component {
     resolve,
 };
 
-/// The first version whose clients ask for many consumer groups at once.
-const FIRST: (u32, u32) = (7, 3);
-
 /// The topic of the probe.
 pub(crate) const TOPIC: &str = "cpgen-probe";
 
@@ -178,7 +176,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     let Some(kafka) = &context.facts.brokers else { return Vec::new() };
     check_resources(context, &["monitoring", "lag", "resources"], &own.resources, findings);
     let shared = program_workload(context);
-    check_program(context, &shared, FIRST, "the pod", findings);
+    check_program(context, &shared, Feature::OperationClients, "the pod", findings);
     let workload = measuring_workload(context);
     let plan = measuring_plan(context, &COMPONENT, &workload);
     let mut instance = Instance::new(context, &plan);

@@ -10,10 +10,8 @@ use super::{Mirror, MirrorState, check_clients};
 use crate::model::component::kafka;
 use crate::model::external::check_kafka;
 use crate::model::part::format::short_label;
+use crate::model::part::lines::Feature;
 use crate::model::resolved::{Context, Security, looks_secret, service_name};
-
-/// The first version of Connect that creates a connector as stopped (KIP-980).
-const FIRST: (u32, u32) = (7, 7);
 
 /// Beginnings of the properties that follow from the keys of a mirror.
 const DERIVED: &str = "name connector.class tasks.max topics groups transforms sync.topic.configs.enabled replication.policy \
@@ -66,9 +64,9 @@ fn check_workers(context: &Context, name: &str, mirror: &Mirror, findings: &mut 
             let sentence = "a mirror runs in the Connect of this platform, which is disabled";
             context.error(findings, "missing-connect", &path, sentence, "set `connect.enabled: true`");
         }
-        Some(version) if version.minor() < FIRST => {
+        Some(version) if !version.has(Feature::InitialState) => {
             let sentence = format!("Connect of {} cannot stop and reset the connectors of a mirror", version.0);
-            let fix = format!("set `connect.version` to {}.{} or later", FIRST.0, FIRST.1);
+            let fix = format!("set `connect.version` to {} or later", Feature::InitialState.first());
             context.error(findings, "unsupported-connector", &path, sentence, fix);
         }
         Some(_) => {}

@@ -9,6 +9,7 @@ pub mod format;
 pub mod http;
 pub mod image;
 pub(crate) mod interface;
+pub(crate) mod lines;
 pub mod listener;
 pub mod logging;
 pub mod oauth;

@@ -3,11 +3,10 @@ use kube_verdict::source::excerpt;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub(crate) use super::lines::BRIDGE;
+use super::lines::{Feature, LINES, Line};
 pub use crate::moved::in_version::*;
 use crate::values::FormatError;
-
-/// The last release with ZooKeeper, which is also the first one on which cpgen runs KRaft.
-pub(crate) const BRIDGE: &str = "7.9.11";
 
 /// A version of Confluent Platform: `7.9.11`.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
@@ -15,17 +14,9 @@ pub struct PlatformVersion(
     #[schemars(regex(pattern = r"^[678]\.[0-9]{1,2}\.[0-9]{1,3}(-[0-9A-Za-z.-]+)?$"))] pub String,
 );
 
-/// The oldest supported minor version. Images of older versions are configured differently.
-const FIRST: (u32, u32) = (6, 0);
-const LAST_WITH_ZOOKEEPER: (u32, u32) = (7, 9);
-
-/// The newest level of the feature `metadata.version` in each line with KRaft, from Kafka's `MetadataVersion`.
-const METADATA_LEVELS: [(u64, &str); 6] =
-    [(21, "7.9.0"), (25, "8.0.0"), (27, "8.1.0"), (29, "8.2.0"), (30, "8.3.0"), (33, "8.4.0")];
-
 /// Returns the first line that can read metadata of this level. `None` if that is newer than all that cpgen knows.
 pub(crate) fn metadata_line(level: u64) -> Option<PlatformVersion> {
-    METADATA_LEVELS.iter().find(|(newest, _)| level <= *newest).map(|(_, line)| PlatformVersion((*line).to_owned()))
+    LINES.iter().find(|line| line.metadata_level >= Some(level)).map(|line| PlatformVersion(line.patch.to_owned()))
 }
 
 impl PlatformVersion {
@@ -35,29 +26,33 @@ impl PlatformVersion {
         minor(&self.0).unwrap_or_default()
     }
 
+    pub(crate) fn has(&self, feature: Feature) -> bool {
+        self.minor() >= feature.first().minor()
+    }
+
     /// True if the images contain the JMX exporter and Jolokia (6.2 and later).
     pub fn has_agents(&self) -> bool {
-        self.minor() >= (6, 2)
+        self.has(Feature::Agents)
     }
 
     /// True if this version supports ZooKeeper (up to 7.9).
     pub fn has_zookeeper(&self) -> bool {
-        self.minor() <= LAST_WITH_ZOOKEEPER
+        !self.has(Feature::NoZookeeper)
     }
 
     /// True if this version supports KRaft in production: 7.9, the bridge release, and later.
     pub fn has_kraft(&self) -> bool {
-        self.minor() >= LAST_WITH_ZOOKEEPER
+        self.has(Feature::Kraft)
     }
 
     /// True if `kafka-features` can say which metadata version is the newest (8.0 and later).
     pub fn has_metadata_versions(&self) -> bool {
-        self.minor() >= (8, 0)
+        self.has(Feature::NewestMetadataVersion)
     }
 
     /// True if controllers can join a quorum by themselves (8.2 and later).
     pub fn has_joining_controllers(&self) -> bool {
-        self.minor() >= (8, 2)
+        self.has(Feature::JoiningControllers)
     }
 
     /// True if a controller whose registration times out never tries again (8.2.0, with Kafka 4.2.0).
@@ -67,12 +62,12 @@ impl PlatformVersion {
 
     /// True if the HTTP servers use Jetty 12, false if Jetty 9.
     pub fn has_jetty12(&self) -> bool {
-        self.minor() >= (8, 0)
+        self.has(Feature::Jetty12)
     }
 
     /// True if the components log with Log4j 2 (8.0 and later), false if with Log4j 1.
     pub fn has_log4j2(&self) -> bool {
-        self.minor() >= (8, 0)
+        self.has(Feature::Log4j2)
     }
 }
 
@@ -94,7 +89,7 @@ fn numbers(text: &str) -> Option<(u32, u32, u32)> {
 /// Checks a [`PlatformVersion`].
 pub fn platform_version(text: &str) -> Result<(), FormatError> {
     match numbers(text) {
-        Some((major, minor, _)) if (major, minor) >= FIRST && major <= 8 => Ok(()),
+        Some((major, minor, _)) if Line::is_supported((major, minor)) => Ok(()),
         Some(_) => Err(FormatError {
             sentence: format!("Confluent Platform {} is not one that cpgen knows", excerpt(text)),
             fix: "take one from 6.0 to 8.x".into(),

@@ -2,6 +2,7 @@ use indexmap::IndexMap;
 use kube_verdict::source::Findings;
 
 use super::{Context, InstancePlan};
+use crate::model::part::lines::Feature;
 use crate::model::part::quantity::bytes;
 use crate::model::part::resources::Resources;
 
@@ -52,7 +53,7 @@ pub fn brokers_needed(config: &IndexMap<String, String>) -> impl Iterator<Item =
 /// True if a number above the number of brokers does no harm. From Kafka 3.7 on (7.7 of the platform), a write never
 /// needs more replicas than the topic has. Schema Registry lowers the replication factor of its topic.
 fn is_lowered(context: &Context, property: &str) -> bool {
-    let is_new = context.version(&context.values.kafka.version).minor() >= (7, 7);
+    let is_new = context.version(&context.values.kafka.version).has(Feature::CappedMinIsr);
     property == "kafkastore.topic.replication.factor"
         || is_new && (property.contains(".insync.") || property.ends_with(".min.isr"))
 }

@@ -10,6 +10,7 @@ use super::volumes::{Claim, Volumes};
 use super::{Component, Context, Endpoint, Files, License, TemplateObject, naming, placement, service};
 use crate::model::part::expose::Expose;
 use crate::model::part::image::Image;
+use crate::model::part::lines::Feature;
 use crate::model::part::logging::LogFormat;
 use crate::model::part::secret::SecretKey;
 use crate::model::part::workload::{NetworkPolicySettings, PodManagement, Workload};
@@ -175,7 +176,7 @@ impl Instance {
             service: naming::service(context.values, plan.component, plan.cluster),
             headless_service: naming::headless_service(context.values, plan.component, plan.cluster),
             options_variable: plan.java.options_variable(),
-            restricts_urls: context.version(&workload.version).minor() >= (8, 0),
+            restricts_urls: context.version(&workload.version).has(Feature::AllowedUrls),
             startup: super::Startup::default(),
             downloads: Vec::new(),
             needs_tls_agent: false,
@@ -460,16 +461,12 @@ pub fn unless_set(
     secrets
 }
 
-/// Warns if Confluent's image lacks the Java agents that the values need.
+/// Warns if Confluent's image lacks the exporter that the values need.
 fn check_agents(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
     let workload = plan.workload;
     let version = context.version(&workload.version);
     if workload.exporter.enabled && !version.has_agents() && workload.image == Image::default() {
-        let sentence = format!(
-            "images of {} have neither the JMX exporter nor Jolokia, so there are no metrics, and a broker is ready when \
-             its port opens",
-            version.0
-        );
+        let sentence = format!("images of {} have no JMX exporter, so there are no metrics", version.0);
         let path = match &workload.version {
             Some(_) => [&plan.section[..], &["version"]].concat(),
             None => vec!["platform", "version"],

@@ -11,8 +11,9 @@ pub(crate) struct Jar {
     pub parts: &'static [&'static str],
 }
 
-const JARS: [Jar; 10] = [
+const JARS: [Jar; 11] = [
     Jar { folder: "connect", package: "mirror", parts: &[] },
+    Jar { folder: "mbeans", package: "mbeans", parts: &[] },
     Jar { folder: "mirroring", package: "mirror", parts: &[] },
     Jar { folder: "monitoring", package: "monitor", parts: &[] },
     Jar { folder: "operations", package: "operations", parts: &["shared"] },

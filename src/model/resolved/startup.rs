@@ -1,9 +1,7 @@
 //! What a server waits for before it starts, because it would exit without it. `dev.cpgen.startup.Agent` does the waiting.
 
 use super::{Context, Files, Instance, InstancePlan, Kafka, Properties};
-
-/// The first version for which provisioning runs.
-const FIRST: (u32, u32) = (7, 1);
+use crate::model::part::lines::Feature;
 
 /// What a server needs beside its login and its ACLs.
 #[derive(Clone, Debug, Default)]
@@ -37,7 +35,10 @@ impl Startup {
             && !has_own_login
             && kafka.security.identity(prefix, &workload.config_from_secrets).is_some();
         let waits = is_provisioned || !self.topics.is_empty() || !self.registry_paths.is_empty();
-        if !waits || !values.provisioning.enabled || context.version(&workload.version).minor() < FIRST {
+        if !waits
+            || !values.provisioning.enabled
+            || !context.version(&workload.version).has(Feature::ProvisioningClients)
+        {
             return;
         }
         let Some(file) = config.texts.keys().next() else { return };

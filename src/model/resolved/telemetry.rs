@@ -1,4 +1,5 @@
 use super::{Context, Properties};
+use crate::model::part::lines::Feature;
 use crate::model::part::secret::SecretKey;
 use crate::model::part::version::PlatformVersion;
 
@@ -45,7 +46,7 @@ pub fn telemetry_secrets(context: &Context) -> Vec<(String, SecretKey)> {
 
 /// Adds JMX to the reporters that the user has listed for a server or its clients: probes, hooks and alerts read it.
 pub(crate) fn keep_jmx(version: &PlatformVersion, prefixes: &[&str], properties: &mut Properties) {
-    for prefix in prefixes.iter().filter(|_| version.minor() >= (8, 0)) {
+    for prefix in prefixes.iter().filter(|_| version.has(Feature::ExplicitJmxReporter)) {
         let property = format!("{prefix}metric.reporters");
         if let Some(reporters) = properties.get(&property).filter(|listed| !listed.contains(JMX)).map(with_jmx) {
             properties.set(&property, reporters);

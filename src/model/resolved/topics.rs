@@ -2,6 +2,7 @@ use indexmap::IndexMap;
 use kube_verdict::source::Findings;
 
 use super::{Context, MIGRATION, Properties};
+use crate::model::part::lines::Feature;
 
 /// The property that turns tiered storage on.
 pub(crate) const TIERED_STORAGE: &str = "remote.log.storage.system.enable";
@@ -25,7 +26,12 @@ pub(crate) fn check_tiered(
 ) {
     const TIERED: &str = "remote.storage.enable";
     let is_tiered = config.get(TIERED).is_some_and(|value| value.trim().eq_ignore_ascii_case("true"));
-    if is_tiered && context.values.kafka.enabled && !has_tiered_storage(context) {
+    let version = context.version(&context.values.kafka.version);
+    if is_tiered && context.values.kafka.enabled && !version.has(Feature::TieredStorage) {
+        let sentence = format!("brokers of Confluent Platform {} have no tiered storage of Apache Kafka", version.0);
+        let fix = format!("remove it, or upgrade the brokers to {} or later first", Feature::TieredStorage.first());
+        context.warning(findings, "tiered-topic", &[path, &["config", TIERED]].concat(), sentence, fix);
+    } else if is_tiered && context.values.kafka.enabled && !has_tiered_storage(context) {
         let sentence = "Kafka refuses this topic, because the brokers have no tiered storage";
         let fix = format!("remove it, or set `{TIERED_STORAGE}` and a storage plugin in kafka.config");
         context.warning(findings, "tiered-topic", &[path, &["config", TIERED]].concat(), sentence, fix);
@@ -70,8 +76,7 @@ pub fn replication(context: &Context, properties: &mut Properties) {
         .set("offsets.topic.replication.factor", replication)
         .set("transaction.state.log.replication.factor", replication)
         .set("transaction.state.log.min.isr", min_isr);
-    // Share groups exist from Kafka 4.1 on (KIP-932).
-    if context.version(&context.values.kafka.version).minor() >= (8, 1) {
+    if context.version(&context.values.kafka.version).has(Feature::ShareGroups) {
         properties
             .set("share.coordinator.state.topic.replication.factor", replication)
             .set("share.coordinator.state.topic.min.isr", min_isr);

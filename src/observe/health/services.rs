@@ -121,7 +121,8 @@ fn without_workload(observation: &Observation, around: &Surroundings, service: &
 fn fault(observation: &Observation, service: &Value, workload: &Value) -> Option<String> {
     let templates = observation.workloads().map(template);
     let selected: Vec<&Value> = observation.servers().chain(templates).filter(|pod| selects(service, pod)).collect();
-    let is_other = |pod: &&&Value| pod::component(pod) != pod::component(workload);
+    // During a takeover, the pods of the chart have no component.
+    let is_other = |pod: &&&Value| !["", pod::component(workload)].contains(&pod::component(pod));
     if let Some(other) = selected.iter().find(is_other) {
         return Some(format!("its selector matches pods of {}", pod::component(other)));
     }

@@ -26,7 +26,7 @@ use crate::model::resolved::PLATFORM_LABEL;
 use crate::passwords::scrub_messages;
 
 pub(crate) use evidence::{reason, warnings};
-pub(crate) use nodes::{MetadataLevel, Partitions, metadata_level, partitions};
+pub(crate) use nodes::{MetadataLevel, Partitions, Spoken, ensemble_obstacle, metadata_level, partitions, spoken};
 
 pub const POD: &str = "pod";
 const CLAIM: &str = "persistentvolumeclaim";

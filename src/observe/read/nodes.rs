@@ -1,14 +1,17 @@
-//! Two questions to Kafka's nodes that come before a change: the metadata version, and which partitions need every broker.
+//! The questions to nodes that come before a change: the metadata version or the protocol, which partitions need every broker, and
+//! whether ZooKeeper can spare a server.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
+use kube_verdict::pod::items;
 use serde_json::Value;
 
 use super::survey::{ask, question};
-use crate::cluster::Kubectl;
+use crate::cluster::{Exec, Kubectl, at_once};
 use crate::manifest::json::text;
 use crate::observe::health::kafka::LOG_SIZE;
-use crate::observe::metrics::Sample;
+use crate::observe::metrics::{Sample, ZOOKEEPER_OFFSET};
 use crate::observe::{Fact, Observation, pod};
 
 const METADATA_LEVEL: &str = "kafka_server_metadataloader_currentmetadataversion";
@@ -109,4 +112,60 @@ pub(crate) fn partitions(kubectl: &dyn Kubectl, namespace: &str, pods: &[Value])
     let named = partitions.single.values().map(Vec::len).sum::<usize>() + partitions.at_min_isr.len();
     partitions.unnamed = count.saturating_sub(named as u64);
     Fact::Known(partitions)
+}
+
+/// Lets a server of ZooKeeper ask the others among `servers`, and returns why it must not stop. It is unknown if the user may not ask.
+pub(crate) fn ensemble_obstacle(
+    kubectl: &dyn Kubectl,
+    namespace: &str,
+    next: &Value,
+    servers: &[&Value],
+) -> Fact<Option<String>> {
+    const PORT: u64 = 2181;
+    let others = servers.iter().filter(|server| pod::name(server) != pod::name(next));
+    let tasks =
+        others.map(|server| format!("zookeeper {} {} {PORT}", pod::name(server), text(server, "/status/podIP")));
+    // In the pods of cp-helm-charts, an exporter comes first.
+    let is_server = |container: &&Value| items(container, "ports").any(|port| port["containerPort"] == PORT);
+    let mut asking = next.clone();
+    if let Some(server) = items(&next["spec"], "containers").find(is_server) {
+        asking["spec"]["containers"] = Value::from([server.clone()]);
+    }
+    let mut answers = of_namespace(namespace);
+    if !ask(kubectl, &mut answers, &asking, tasks.collect()) {
+        return Fact::Unknown("you may not use pods/exec".to_owned());
+    }
+    Fact::Known(answers.readings.iter().find_map(|(server, reading)| match reading {
+        Fact::Known(reading) if reading.count(ZOOKEEPER_OFFSET).is_some() => None,
+        Fact::Known(_) => Some(format!("{server} is not in the quorum")),
+        Fact::Unknown(reason) => Some(format!("the state of {server} is unknown: {reason}")),
+    }))
+}
+
+/// The versions that a running broker with ZooKeeper has been started with.
+pub(crate) struct Spoken {
+    pub pod: String,
+    /// The tag of its image.
+    pub version: String,
+    /// The lines of its properties that set a version.
+    pub properties: String,
+}
+
+/// Asks each running broker. Its ConfigMap may have changed since it started.
+pub(crate) fn spoken(kubectl: &dyn Kubectl, namespace: &str, pods: &[Value]) -> Fact<Vec<Spoken>> {
+    const SCRIPT: &str =
+        "while read -r line; do [[ $line != *.version=* ]] || echo \"$line\"; done </tmp/server.properties";
+    let is_asked = |pod: &&Value| pod::uses_zookeeper(pod) && pod::is_running(pod);
+    let answers = at_once(&Vec::from_iter(pods.iter().filter(is_asked)), |broker| {
+        let (pod, container, timeout) =
+            (pod::name(broker), pod::main(broker)["name"].as_str(), Duration::from_secs(20));
+        let properties = kubectl.exec(&Exec { namespace, pod, container, script: SCRIPT, arguments: &[], timeout })?;
+        Ok(Spoken { pod: pod.to_owned(), version: pod::version(broker).to_owned(), properties })
+    });
+    let (known, failed): (Vec<crate::cluster::Result<Spoken>>, Vec<_>) = answers.into_iter().partition(Result::is_ok);
+    match failed.into_iter().find_map(Result::err) {
+        _ if !known.is_empty() => Fact::Known(known.into_iter().flatten().collect()),
+        Some(error) => Fact::Unknown(super::why(&error)),
+        None => Fact::Unknown("no broker runs".to_owned()),
+    }
 }

@@ -3,19 +3,22 @@
 use kafka_verdict::property::Version;
 use kube_verdict::source::Findings;
 
-use crate::model::Metadata;
+use crate::model::component::kafka::has_retired_image;
 use crate::model::component::kraft::MetadataVersion;
+use crate::model::part::image::Image;
+use crate::model::part::lines::Feature;
 use crate::model::part::version::{BRIDGE, PlatformVersion};
 use crate::model::resolved::of_kafka;
+use crate::model::{Edition, Metadata};
 use crate::plan::Side;
 use crate::plan::draft::{Draft, State, Style};
 use crate::plan::edit::below;
 use crate::plan::step::{Back, Step, Way};
 
-const PROTOCOL: &str = "inter.broker.protocol.version";
-const MESSAGE_FORMAT: &str = "log.message.format.version";
+pub(crate) const PROTOCOL: &str = "inter.broker.protocol.version";
+pub(crate) const MESSAGE_FORMAT: &str = "log.message.format.version";
 /// No later version has another format of records.
-const LAST_FORMAT: Version = Version { major: 0, minor: 11 };
+pub(crate) const LAST_FORMAT: Version = Version { major: 0, minor: 11 };
 const METADATA_VERSION: [&str; 2] = ["kraft", "metadataVersion"];
 
 fn is_upgrade(old: &PlatformVersion, new: &PlatformVersion) -> bool {
@@ -56,6 +59,14 @@ fn follow(key: &str, now: &State, target: &State, next: &mut Side) {
     }
 }
 
+/// Gives brokers the repository and the edition of the target for a version on the way there. Controllers get that edition too.
+fn follow_repository(now: &State, target: &State, next: &mut Side) {
+    next.take(&["platform", "edition"], &target.side);
+    for section in now.side.sections("kafka").into_iter().filter(|section| target.side.has(section)) {
+        next.take(&below(&section, &["image", "repository"]), &target.side);
+    }
+}
+
 fn step(name: &'static str, title: &'static str, about: String) -> Step {
     let note = "`cpgen diff` reports `version-order` for an older Kafka, because it cannot see the metadata version. The rollback is \
                 safe until that is raised.";
@@ -65,8 +76,18 @@ fn step(name: &'static str, title: &'static str, about: String) -> Step {
     }
 }
 
-fn brokers(version: &PlatformVersion) -> Step {
+fn brokers(version: &PlatformVersion, now: &State, target: &State) -> Step {
     let mut about = format!("The brokers get version {}.", version.0);
+    let gets_server =
+        target.values.kafka.image == Image::default() && target.values.platform.edition == Edition::Enterprise;
+    if has_retired_image(&now.values.kafka.image) && gets_server {
+        about.push_str(
+            " **They become cp-server, which needs a licence.** `platform.edition: community` takes cp-kafka.",
+        );
+    }
+    if version.has(Feature::OneWayDisks) && !now.kafka_version().has(Feature::OneWayDisks) {
+        about.push_str(" An older version does not start on a disk that this one has formatted, so add no node while you may go back.");
+    }
     if !version.has_zookeeper() {
         about.push_str(
             " It refuses clients older than Kafka 2.1: look for them first, in the metric `DeprecatedRequestsPerSec`.",
@@ -104,11 +125,13 @@ pub(in crate::plan) fn on_zookeeper(draft: &mut Draft) -> Result<(), Findings> {
         next.set(&["kafka", "version"], &*version.0);
         if version == *target.kafka_version() {
             follow("kafka", &start, &target, &mut next);
+        } else if has_retired_image(&start.values.kafka.image) {
+            follow_repository(&start, &target, &mut next);
         }
         if version.minor() > start.kafka_version().minor() && !start.values.kafka.config.contains_key(PROTOCOL) {
             configure(&start, &mut next, PROTOCOL, &of_kafka(start.kafka_version()).to_string());
         }
-        draft.push(brokers(&version), next)?;
+        draft.push(brokers(&version, &start, &target), next)?;
         if !migrates {
             clients(draft)?;
         }
@@ -158,7 +181,7 @@ pub(in crate::plan) fn on_kraft(draft: &mut Draft) -> Result<(), Findings> {
     }
     next.set(&["kafka", "version"], &*target.kafka_version().0);
     follow("kafka", &start, &target, &mut next);
-    draft.push(brokers(target.kafka_version()), next)?;
+    draft.push(brokers(target.kafka_version(), &start, &target), next)?;
     clients(draft)
 }
 

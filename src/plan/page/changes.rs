@@ -6,8 +6,8 @@ use kube_verdict::source::Source;
 use crate::manifest::is_carried_values;
 use crate::plan::Written;
 
-/// Returns what differs between two folders of a plan. The objects that a takeover replaces are in no folder, so their
-/// passwords reach no page.
+/// Returns what differs between two folders of a plan. The objects that a takeover replaces are in no folder of a
+/// stage, so their passwords reach no page.
 pub(super) fn changes(written: &Written, before: &str, stage: &str) -> String {
     let namespace = written.plan.namespace.as_deref().unwrap_or("default");
     let [old, new] = [before, stage].map(|name| written.folders[name].checked.objects());

@@ -7,7 +7,10 @@ use kube_verdict::source::shell_word as word;
 use crate::manifest::{Object, ObjectRef};
 use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
 use crate::plan::Written;
-use crate::plan::format::{Action, Edge};
+use crate::plan::format::{Action, Check, Edge};
+
+/// Succeeds in a pod whose ZooKeeper is in the quorum.
+const SERVES: &str = "exec 3<>/dev/tcp/127.0.0.1/2181 && echo srvr >&3 && [[ $(cat <&3) == *Mode:* ]]";
 
 /// Returns the flag of kubectl for a namespace: ` -n streaming`.
 pub(in crate::plan) fn in_namespace(name: Option<&str>) -> String {
@@ -24,6 +27,15 @@ pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
     let (plan, rendered) = (&written.plan, written.folders[&edge.folder].checked.objects());
     let here = in_namespace(plan.namespace.as_deref());
     let path = |below: &str| word(root.join(below).display());
+    let run_job = |action: &Action| {
+        let Action::RunJob { folder, path: own, stage } = action else { return Vec::new() };
+        let job = format!("job{here} -l {PLATFORM_LABEL}={},{STAGE_LABEL}={stage}", plan.platform);
+        vec![
+            format!("kubectl delete {job}"),
+            format!("kubectl apply -f {}", path(&format!("{folder}/{own}"))),
+            format!("kubectl wait {job} --for=condition=complete --timeout=168h"),
+        ]
+    };
     let mut lines = Vec::new();
     for action in &edge.actions {
         match action {
@@ -34,7 +46,7 @@ pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
                 lines.push(format!("kubectl delete statefulset/{name}{here} --cascade=orphan --ignore-not-found"));
             }
             Action::TakeOver { objects, .. } => {
-                let sets = objects.iter().filter(|object| object.is_stateful_set());
+                let sets = objects.iter().filter(|object| object.is_workload());
                 lines.extend(
                     sets.map(|set| format!("kubectl delete {}{here} --cascade=orphan --ignore-not-found", word(set))),
                 );
@@ -52,9 +64,16 @@ pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
                     objects.iter().map(ToString::to_string).collect::<Vec<_>>().join(" \\\n  ")
                 ));
             }
-            Action::ReplacePods { stateful_set, pods } => {
+            Action::ReplacePods { stateful_set, pods, check } => {
                 let available = format!("--for=jsonpath='{{.status.availableReplicas}}'={}", pods.len());
                 for pod in pods {
+                    match check {
+                        Some(Check::Job { job }) => lines.extend(run_job(job)),
+                        Some(Check::Ensemble) => lines.extend(pods.iter().filter(|other| *other != pod).map(|other| {
+                            format!("until kubectl exec{here} {other} -- bash -c '{SERVES}'; do sleep 5; done")
+                        })),
+                        None => {}
+                    }
                     lines.push(format!("kubectl delete pod/{pod}{here}"));
                     lines.push(format!(
                         "until kubectl wait pod/{pod}{here} --for=condition=ready --timeout=2h; do sleep 5; done"
@@ -69,12 +88,7 @@ pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
                     format!("kubectl rollout status {name}{here} --timeout={hours}h")
                 }
             })),
-            Action::RunJob { folder, path: own, stage } => {
-                let job = format!("job{here} -l {PLATFORM_LABEL}={},{STAGE_LABEL}={stage}", plan.platform);
-                lines.push(format!("kubectl delete {job}"));
-                lines.push(format!("kubectl apply -f {}", path(&format!("{folder}/{own}"))));
-                lines.push(format!("kubectl wait {job} --for=condition=complete --timeout=168h"));
-            }
+            Action::RunJob { .. } => lines.extend(run_job(action)),
             Action::RestorePvcs { objects, .. } => {
                 // A PVC that exists must stop all that follows.
                 let list = serde_json::json!({ "apiVersion": "v1", "kind": "List", "items": objects });

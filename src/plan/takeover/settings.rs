@@ -1,14 +1,13 @@
 //! Compares the security, retention and durability of a release's nodes with those of their new pods. The plan compares files, and
 //! names each difference as a risk. Its Job then asks the brokers, because scripts and variables can set what no file shows.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use indexmap::IndexMap;
 use kafka_verdict::properties::read;
 use kafka_verdict::property::{Server, Version, find};
 use kube_verdict::source::excerpt;
 
-use super::Release;
 use crate::manifest::json::text;
 use crate::model::resolved::{Node, Pool, of_kafka};
 use crate::model::task::{BrokerSettings, Comparison, Setting};
@@ -57,12 +56,15 @@ const OF_INTERNAL_TOPICS: [&str; 3] =
 /// The properties of a node. `None` for a value that only its pod knows.
 type Properties = IndexMap<String, Option<String>>;
 
+/// The properties of each StatefulSet of a release, by its name.
+pub(super) type OfStatefulSets = BTreeMap<String, Properties>;
+
 /// Returns what the Job compares, and the risks that the files show.
-pub(super) fn compare(release: &Release, state: &State, accepted: &[String]) -> (Comparison, Vec<Risk>) {
+pub(super) fn compare(release: &OfStatefulSets, state: &State, accepted: &[String]) -> (Comparison, Vec<Risk>) {
     let mut comparison = Comparison { groups: Vec::new(), accepted: accepted.to_vec() };
     let (mut risks, brokers) = (Vec::new(), state.platform.cluster.brokers().count());
     for pool in &state.platform.cluster.pools {
-        let Some(old) = release.properties.get(&pool.stateful_set) else { continue };
+        let Some(old) = release.get(&pool.stateful_set) else { continue };
         let mut differences = BTreeSet::new();
         for node in &pool.nodes {
             let new = rendered(state, pool, node);
@@ -110,7 +112,11 @@ fn rendered(state: &State, pool: &Pool, node: &Node) -> Properties {
 fn difference(Setting { properties, old, wanted, .. }: &Setting) -> Option<String> {
     let is_off = |value: &str| ["", "false", "none"].iter().any(|word| value.eq_ignore_ascii_case(word));
     let may_be_same = |hidden: &str, other: &str| hidden == HIDDEN && !other.is_empty();
+    // A listener that nobody serves any more lets nobody in.
+    let has_same_protocols = properties.contains_key(PROTOCOLS)
+        && wanted.split(',').all(|listener| old.split(',').any(|other| other.eq_ignore_ascii_case(listener)));
     if old.eq_ignore_ascii_case(wanted)
+        || has_same_protocols
         || is_off(old) && is_off(wanted)
         || may_be_same(old, wanted)
         || may_be_same(wanted, old)

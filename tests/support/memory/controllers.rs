@@ -92,6 +92,7 @@ impl World {
             }
             "Job" if old.is_none() && !label(object, STAGE).is_empty() => {
                 self.note(format!("start {}", name(object)));
+                self.jobs_started += 1;
                 self.has_moves |= ["balance", "drain"].contains(&label(object, STAGE));
             }
             "PersistentVolumeClaim" if new.is_some() => {

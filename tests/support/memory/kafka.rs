@@ -21,6 +21,10 @@ pub struct Kafka {
     pub topics: &'static [(&'static str, &'static [&'static str], usize)],
     /// What the next pod of `orders-kafka-2` or of provisioning does, its steps that are left, and where it stalls.
     pub slow_start: Option<(SlowStart, u64, u64)>,
+    /// This server of ZooKeeper runs, and does not serve.
+    pub outside_quorum: Option<&'static str>,
+    /// The properties with which the running brokers have been started.
+    pub started_with: &'static str,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -57,7 +61,8 @@ fn is_broker(pod: &Value) -> bool {
 pub(super) fn newest_level(pod: &Value) -> Option<u64> {
     let levels = [("7.9", 21), ("8.2", 29), ("8.3", 30)];
     let is_node = is_broker(pod) || label(pod, "app.kubernetes.io/name") == "kraft";
-    let image = text(pod, "/spec/containers/0/image").rsplit(':').next().filter(|_| is_node)?;
+    let has_zookeeper = pod["spec"]["containers"][0]["env"].to_string().contains("CPGEN_WAIT_ZOOKEEPER");
+    let image = text(pod, "/spec/containers/0/image").rsplit(':').next().filter(|_| is_node && !has_zookeeper)?;
     levels.into_iter().find(|(version, _)| image.starts_with(version)).map(|(_, level)| level)
 }
 
@@ -96,10 +101,14 @@ impl World {
 
     /// Follows the deletion of a pod by cpgen.
     pub(super) fn stop_node(&mut self, pod: &Value) {
-        let wanted: u64 = self.of_kind("StatefulSet").filter_map(|set| set["spec"]["replicas"].as_u64()).sum();
-        let ready = self.of_kind("Pod").filter(|other| is_ready(other)).count() as u64;
+        // A server of ZooKeeper depends only on the others.
+        let is_ensemble = name(pod).contains("zookeeper");
+        let counts = |other: &&Value| !is_ensemble || name(other).contains("zookeeper");
+        let wanted: u64 =
+            self.of_kind("StatefulSet").filter(counts).filter_map(|set| set["spec"]["replicas"].as_u64()).sum();
+        let ready = self.of_kind("Pod").filter(counts).filter(|other| is_ready(other)).count() as u64;
         let Some(kafka) = &mut self.kafka else { return };
-        if is_ready(pod) && (ready + 1 < wanted || !kafka.behind.is_empty()) {
+        if is_ready(pod) && (ready + 1 < wanted || !is_ensemble && !kafka.behind.is_empty()) {
             self.violations.push(format!("{} stops while another node is away or behind", name(pod)));
         }
         kafka.stopped.push(name(pod).to_owned());
@@ -147,6 +156,9 @@ impl World {
     /// Returns what survey.sh prints for these tasks.
     pub(super) fn survey(&self, tasks: &[&str]) -> Option<String> {
         let kafka = self.kafka.as_ref()?;
+        if tasks.is_empty() {
+            return Some(kafka.started_with.to_owned());
+        }
         let pods = || self.of_kind("Pod").filter(|pod| is_ready(pod));
         let controllers: Vec<&str> = pods().filter(|pod| !is_broker(pod)).map(name).collect();
         let leader = controllers.iter().find(|pod| **pod == kafka.leader).or(controllers.first()).copied();
@@ -154,6 +166,10 @@ impl World {
             let words: Vec<&str> = task.split(' ').collect();
             if let ["partitions", pod, ..] = words[..] {
                 return [words[0], pod, "0", &json!({ "value": kafka.partitions(pod) }).to_string(), ""].join("\0");
+            }
+            if let ["zookeeper", pod, ..] = words[..] {
+                let state = if kafka.outside_quorum == Some(pod) { "not serving" } else { "Zxid: 0x1\nMode: leader" };
+                return [words[0], pod, "0", state, ""].join("\0");
             }
             let mut beans = match words[..] {
                 ["jolokia", _, "b", ..] => vec![

@@ -36,6 +36,8 @@ pub struct World {
     pub drained: BTreeSet<String>,
     /// True while Kafka has moves, throttles or cordons of a plan.
     pub has_moves: bool,
+    /// The number of Jobs of stages that have been created.
+    pub jobs_started: usize,
     /// What has happened, each at its first time. What cpgen starts begins with `start`, and its end with `end`.
     pub trail: Vec<String>,
     /// What must never happen, and has.

@@ -16,6 +16,8 @@ use crate::platform::process::{Process, Program};
 /// A namespace, and a label by which a Service selects its pods.
 type Label<'o> = (&'o str, &'o str, &'o str);
 
+const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
+
 /// The Services and Ingresses of one side.
 #[derive(Default)]
 pub struct Exposed<'o> {
@@ -48,14 +50,15 @@ impl<'o> Exposed<'o> {
         }
     }
 
-    /// Returns the addresses of a process, as people call them.
-    fn addresses(&self, process: &Process) -> BTreeSet<String> {
+    /// Returns the addresses of a process, as people call them. With `of_single_pods`, also those that lead to only one of its pods.
+    fn addresses(&self, process: &Process, of_single_pods: bool) -> BTreeSet<String> {
         let namespace = process.namespace();
         let labels = pod_template(process.value).and_then(|pod| pod.pointer("/metadata/labels")?.as_object());
         let pairs = labels.into_iter().flatten().filter_map(|(key, value)| Some((key.as_str(), value.as_str()?)));
         let services = pairs.flat_map(|(key, value)| self.services.get(&(namespace, key, value)).into_iter().flatten());
         let is_selected = |service: &&&Object| {
-            selector(service).all(|(key, value)| labels.and_then(|all| all.get(key)?.as_str()) == Some(value))
+            let mut shared = selector(service).filter(|(key, _)| !of_single_pods || *key != POD_NAME);
+            shared.all(|(key, value)| labels.and_then(|all| all.get(key)?.as_str()) == Some(value))
         };
         let mut addresses = BTreeSet::new();
         for service in services.filter(is_selected) {
@@ -95,8 +98,8 @@ pub fn risks(pair: &Pair) -> Vec<Risk> {
     if is_headless || old.program == Program::ZooKeeper || old.is_controller() && !old.is_broker() || has_moved {
         return Vec::new();
     }
-    let kept = after.exposed.addresses(new);
-    let gone: Vec<String> = before.exposed.addresses(old).difference(&kept).cloned().collect();
+    let kept = after.exposed.addresses(new, true);
+    let gone: Vec<String> = before.exposed.addresses(old, false).difference(&kept).cloned().collect();
     let risk = || {
         let verb = if gone.len() == 1 { "does not lead" } else { "do not lead" };
         let sentence =

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The Java agents that Confluent's images carry, in their versions. -->
+<!-- The Java agents that Confluent's images carry, in the versions that `line.rs` sets. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>test.cpgen</groupId>
@@ -10,12 +10,13 @@
     <dependency>
       <groupId>io.prometheus.jmx</groupId>
       <artifactId>jmx_prometheus_javaagent</artifactId>
-      <version>0.20.0</version>
+      <version>${exporter.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jolokia</groupId>
       <artifactId>jolokia-jvm</artifactId>
-      <version>1.7.1</version>
+      <version>${jolokia.version}</version>
+      <classifier>${jolokia.classifier}</classifier>
     </dependency>
   </dependencies>
 </project>

@@ -1,14 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The jars of the image for Confluent Platform 7.9, whose Kafka is Apache's 3.9.2. -->
+<!-- The jars of the image of Confluent Platform 7.9. `line.rs` sets `kafka.version`. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>test.cpgen</groupId>
   <artifactId>kafka-3.9</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
-  <properties>
-    <kafka.version>3.9.2</kafka.version>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>

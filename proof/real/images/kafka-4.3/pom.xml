@@ -1,15 +1,17 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The jars of the image for Confluent Platform 8.3, whose Kafka is Apache's 4.3.1. -->
+<!-- The jars of the images of Confluent Platform 8. `line.rs` sets `kafka.version`. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>test.cpgen</groupId>
   <artifactId>kafka-4.3</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
-  <properties>
-    <kafka.version>4.3.1</kafka.version>
-  </properties>
   <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
@@ -30,20 +32,21 @@
       <artifactId>connect-json</artifactId>
       <version>${kafka.version}</version>
     </dependency>
+    <!-- Maven Central has no later version of these three. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-file</artifactId>
-      <version>${kafka.version}</version>
+      <version>4.3.1</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-mirror</artifactId>
-      <version>${kafka.version}</version>
+      <version>4.3.1</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-basic-auth-extension</artifactId>
-      <version>${kafka.version}</version>
+      <version>4.3.1</version>
     </dependency>
     <!-- Kafka 4 names the API of its logging only. -->
     <dependency>

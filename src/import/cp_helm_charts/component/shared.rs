@@ -180,12 +180,9 @@ fn image(part: &mut Part) {
 
 /// Adds the notes that are not about a single key to the report.
 pub fn notes(release: &Release, draft: &Draft, report: &mut Report) {
-    let version = &release.version;
-    if minor(version) < (7, 9) {
-        report.notes.push(format!(
-            "Confluent Platform {version} is rendered as the newer ones are, but below 7.9 nothing was proven on real \
-             pods; `--upgrade-to 7.9.11` takes the last line with ZooKeeper"
-        ));
+    if release.is_too_old() {
+        let why = "cpgen begins with Confluent Platform 6.0: upgrade the release to 6.1 with Helm, and import it again";
+        report.notes.push(why.into());
     }
     if release.options.upgrade_to.is_some() && release.enterprise && release.has("cp-kafka") {
         let why = "the brokers become cp-server, which needs a licence from Confluent; `platform.edition: community` takes cp-kafka";
@@ -200,8 +197,7 @@ pub fn notes(release: &Release, draft: &Draft, report: &mut Report) {
     }
     if release.adopts() {
         report.notes.push(
-            "before the first apply, run `kubectl apply set-last-applied --create-annotation -n NAMESPACE` on the output of \
-             `helm get manifest`, or containers of the chart stay; never run `helm uninstall`, which deletes the platform"
+            "take the release over with `cpgen plan takeover`; never run `helm uninstall`, which deletes the platform"
                 .into(),
         );
     }
@@ -210,9 +206,5 @@ pub fn notes(release: &Release, draft: &Draft, report: &mut Report) {
 /// Returns the first lines of the values file.
 pub fn header(release: &Release, values: &Tree) -> String {
     let source = if values.place.is_default() { "no values" } else { &values.place.source.name };
-    let mut text = format!("# Imported from cp-helm-charts: release {}, {}\n", visible(&release.name), visible(source));
-    if minor(&release.version) < (7, 9) {
-        text.push_str("# Below Confluent Platform 7.9 nothing was proven on real pods.\n");
-    }
-    text
+    format!("# Imported from cp-helm-charts: release {}, {}\n", visible(&release.name), visible(source))
 }

@@ -17,6 +17,7 @@ use super::derived::{
 use super::{Component, License};
 use crate::model::Values;
 use crate::model::part::interface::Interface;
+use crate::model::part::lines::{Feature, LINES};
 use crate::model::part::resources::HeapRule;
 use crate::model::part::version::{PlatformVersion, minor};
 use crate::model::part::workload::Rollout;
@@ -67,32 +68,26 @@ const DERIVED: &[(&str, &str)] = &[
 
 /// True if this version of the platform uses next-generation Control Center.
 pub fn is_next_generation(version: &PlatformVersion) -> bool {
-    version.minor() >= (8, 0)
+    version.has(Feature::NextControlCenter)
 }
-
-/// The minor versions of next-generation Control Center, each with the newest Confluent Platform that it supports, from
-/// Confluent's documentation.
-const SUPPORTED: [[(u32, u32); 2]; 5] =
-    [[(2, 2), (8, 0)], [(2, 3), (8, 1)], [(2, 4), (8, 1)], [(2, 5), (8, 2)], [(2, 6), (8, 3)]];
 
 /// Returns the newest version of next-generation Control Center.
 fn newest() -> String {
-    let [(major, minor), _] = SUPPORTED[SUPPORTED.len() - 1];
+    let (major, minor) = LINES.iter().flat_map(|line| line.control_centers).copied().max().unwrap_or_default();
     format!("{major}.{minor}.0")
 }
 
 /// Warns if the platform is newer than this version of Control Center supports.
 fn check_version(context: &Context, version: &PlatformVersion, findings: &mut Findings) {
     let own = &context.values.control_center.next_generation.version;
-    let Some([_, newest]) = SUPPORTED.iter().find(|[line, _]| minor(own) == Some(*line)) else { return };
-    if version.minor() > *newest {
+    let newest = LINES.iter().find(|line| minor(own).is_some_and(|own| line.control_centers.contains(&own)));
+    if let Some(newest) = newest.filter(|newest| version.minor() > newest.minor()) {
         let path = ["controlCenter", "nextGeneration", "version"];
-        let sentence = format!(
-            "Control Center {own} is for Confluent Platform up to {}.{}, and this one is {}",
-            newest.0, newest.1, version.0
-        );
-        let fix = match SUPPORTED.iter().find(|[_, newest]| *newest >= version.minor()) {
-            Some([line, _]) => format!("take {}.{}.0 or later", line.0, line.1),
+        let sentence =
+            format!("Control Center {own} is for Confluent Platform up to {newest}, and this one is {}", version.0);
+        let later = LINES.iter().filter(|line| line.minor() >= version.minor());
+        let fix = match later.flat_map(|line| line.control_centers).next() {
+            Some((major, minor)) => format!("take {major}.{minor}.0 or later"),
             None => "take the version that Confluent names for it".to_string(),
         };
         context.warning(findings, "control-center-version", &path, sentence, fix);

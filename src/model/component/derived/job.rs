@@ -3,7 +3,9 @@
 use kube_verdict::source::Findings;
 use serde_json::{Map, Value, json};
 
+use crate::model::component::kafka::has_retired_image;
 use crate::model::part::image::Image;
+use crate::model::part::lines::{BRIDGE, Feature};
 use crate::model::part::resources::HeapRule;
 use crate::model::part::workload::{Exporter, Workload};
 use crate::model::resolved::jars::Jar;
@@ -107,7 +109,8 @@ pub(crate) fn measuring_plan<'a>(
 pub fn program_workload(context: &Context) -> Workload {
     let brokers = &context.values.kafka;
     let mut workload = context.values.provisioning.workload();
-    if workload.image == Image::default() && brokers.enabled {
+    let is_retired = workload.version.is_some() && has_retired_image(&brokers.image);
+    if workload.image == Image::default() && brokers.enabled && !is_retired {
         workload.image = brokers.image.clone();
     }
     workload.version = workload.version.or_else(|| brokers.version.clone().filter(|_| brokers.enabled));
@@ -139,13 +142,13 @@ pub fn program_plan<'a>(
 }
 
 /// Reports an image whose Kafka is older than the program needs for `task`.
-pub fn check_program(context: &Context, workload: &Workload, first: (u32, u32), task: &str, findings: &mut Findings) {
+pub fn check_program(context: &Context, workload: &Workload, needed: Feature, task: &str, findings: &mut Findings) {
     let version = context.version(&workload.version);
-    if version.minor() < first {
-        let (major, minor) = first;
+    if !version.has(needed) {
+        let first = needed.first();
         let sentence =
-            format!("{task} needs Kafka's clients of Confluent Platform {major}.{minor} or later, not {}", version.0);
-        let fix = "set it to `7.9.11`, also for older brokers";
+            format!("{task} needs Kafka's clients of Confluent Platform {first} or later, not {}", version.0);
+        let fix = format!("set it to `{BRIDGE}`, also for older brokers");
         context.error(findings, "provisioning-version", &["provisioning", "version"], sentence, fix);
     }
 }

@@ -5,13 +5,11 @@ use kube_verdict::source::Findings;
 use super::listener::mechanism_of_components;
 use super::oauth;
 use crate::model::exposure::Reach;
+use crate::model::part::lines::Feature;
 use crate::model::part::listener::Listener;
 use crate::model::part::sasl::{Logins, Mechanism};
 use crate::model::part::tls::{ClientAuth, ListenerTls};
 use crate::model::resolved::{Context, check_mechanisms, check_reference, check_user, is_subject};
-
-/// The first Confluent Platform whose Kafka (2.7) reads certificates as PEM (KIP-651).
-const PEM: (u32, u32) = (6, 1);
 
 /// Who dials a listener, beside applications.
 #[derive(Clone, Copy)]
@@ -207,7 +205,7 @@ impl CheckedListener<'_> {
             // If `ca` is empty, brokers trust the CAs of Java.
             let ca: &[(&str, &str)] = if tls.ca.is_empty() { &[] } else { &[("ca", &tls.ca)] };
             check_reference(self.context, &path, ("secret", &tls.secret), ca, findings);
-            if version.minor() < PEM {
+            if !version.has(Feature::Pem) {
                 let sentence = "certificates as PEM are read from Confluent Platform 6.1 on";
                 let fix = "take a newer version, or remove `secret` and name key stores in kafka.config";
                 self.error("pem-version", &["tls", "secret"], sentence, fix, findings);

@@ -4,6 +4,7 @@ use kube_verdict::source::Findings;
 
 use super::listener_check::ListenerUse;
 use crate::model::external::is_url;
+use crate::model::part::lines::Feature;
 use crate::model::part::listener::Listener;
 use crate::model::part::oauth::OAuth;
 use crate::model::part::version::PlatformVersion;
@@ -43,7 +44,7 @@ pub fn properties(context: &Context, version: &PlatformVersion, properties: &mut
         set("sasl.oauthbearer.expected.audience", &own.audience);
         set("sasl.oauthbearer.sub.claim.name", &own.principal_claim);
         // The default of Kafka 4.1.0 and 4.1.1 accepts any token (CVE-2026-33557).
-        if version.minor() >= (8, 1) {
+        if version.has(Feature::JwtValidators) {
             set("sasl.oauthbearer.jwt.validator.class", &format!("{PACKAGE}.BrokerJwtValidator"));
         }
     }
@@ -109,7 +110,7 @@ pub fn check(
         let fix = "give applications a listener of their own, or add a mechanism with passwords";
         context.error(findings, RULE, &path, "brokers, controllers and the platform's components get no tokens", fix);
     }
-    if !context.version(&context.values.kafka.version).has_kraft() {
+    if !context.version(&context.values.kafka.version).has(Feature::OAuth) {
         context.error(findings, RULE, &path, "cpgen sets up OAuth from Confluent Platform 7.9 on", "upgrade first");
     }
     if listener.tls.is_none() && !listener.has_tls_in_front() {

@@ -1,7 +1,7 @@
 //! The roll gate: when a restarted node is Ready, and when a node may stop.
 
 use kube_verdict::source::Findings;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::COMPONENT;
 use crate::model::part::workload::PodManagement;
@@ -50,6 +50,22 @@ pub fn add(context: &Context, pool: &Pool, instance: &mut Instance, live: &mut F
         }
         instance.termination_grace_period_seconds += gate.pool_hold_seconds.0;
     }
+}
+
+/// Mounts `dev.cpgen.mbeans.Agent` if the image has no Jolokia. It goes to the last folder in which `attach` looks for Jolokia,
+/// which such images lack.
+pub fn add_agent(context: &Context, pool: &Pool, instance: &mut Instance) {
+    const VOLUME: &str = "mbeans-agent";
+    if context.version(&pool.workload.version).has_agents() {
+        return;
+    }
+    let mut jar = Files::default();
+    jar.file("jolokia-jvm-cpgen.jar", "mbeans/cpgen.jar");
+    let mut map = instance.config_map("configmap-agent.yaml", VOLUME, jar);
+    map.file = map.file.replace("configmap-agent", "configmap-mbeans");
+    let source = json!({ "configMap": { "name": map.name } });
+    instance.storage.mount(VOLUME, "/usr/share/java/cp-base-java-micro", false, source);
+    instance.objects.push(map);
 }
 
 /// Returns the number of a pool's turn, the number of turns, and the seconds for which the cluster must have been healthy.

@@ -4,6 +4,7 @@ mod advertise;
 mod authorization;
 mod forwarding;
 mod gate;
+mod image;
 mod node_ports;
 mod nodes;
 mod passthrough;
@@ -17,6 +18,7 @@ mod settings;
 mod shared;
 mod tiering;
 
+pub(crate) use image::has_retired_image;
 pub use pool::PoolSettings;
 pub(crate) use pool::{INHERITED, pools};
 pub use scaling::{Rebalance, ScaleGuard};
@@ -94,6 +96,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     super::derived::listener_check::check(context, findings);
     properties::check_brokers(context, findings);
     gate::check(context, findings);
+    image::check(context, findings);
     services::expose(context, &mut instances, &listeners, findings);
     shared::add(context, &mut instances, &listeners);
     instances

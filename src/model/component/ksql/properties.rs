@@ -2,6 +2,7 @@ use serde_json::json;
 
 use super::{COMPONENT, Ksql, Mode, PORT};
 use crate::model::component::derived::PLUGINS;
+use crate::model::part::lines::Feature;
 use crate::model::resolved::{Context, HttpSecurity, Instance, Kafka, Properties, keep_jmx, with_jmx};
 
 /// The prefix of the properties for Schema Registry.
@@ -44,7 +45,7 @@ pub fn server(context: &Context, own: &Ksql, service: &str, kafka: &Kafka) -> Pr
         // The daily report to Confluent.
         .set("confluent.support.metrics.enable", false);
     // ksqlDB sets reporters for its queries, and Kafka 4 no longer adds JMX to them: there would be no consumer lag.
-    if context.version(&own.version).minor() >= (8, 0) {
+    if context.version(&own.version).has(Feature::ExplicitJmxReporter) {
         let inherited = own.config.get("metric.reporters").map_or("", String::as_str);
         properties.set("ksql.streams.metric.reporters", with_jmx(inherited));
     }

@@ -8,16 +8,14 @@ use crate::model::component::derived::{
     OPERATION, add_operations, add_stage_job, check_program, operation, program_files, program_login, program_plan,
     program_workload,
 };
+use crate::model::part::lines::Feature;
 use crate::model::part::version::PlatformVersion;
 use crate::model::resolved::{Context, Files, Instance, InstancePlan, STAGE_ROLE};
 use crate::model::task::{Leaving, Task};
 
-/// The first version whose clients can ask for the quorum and for the size of disks.
-const FIRST: (u32, u32) = (7, 3);
-
 /// True if the image of this version can run the Jobs.
 pub(crate) fn runs_on(version: &PlatformVersion) -> bool {
-    version.minor() >= FIRST
+    version.has(Feature::OperationClients)
 }
 
 /// Returns the Job with its files. `stage` is `None` for that of `kafka.rebalance`. `others` are the instances of the platform.
@@ -34,7 +32,7 @@ pub fn instance(
         return None;
     };
     let workload = program_workload(context);
-    check_program(context, &workload, FIRST, "the Job", findings);
+    check_program(context, &workload, Feature::OperationClients, "the Job", findings);
     let (role, name) = if stage.is_some() { (STAGE_ROLE, task.name()) } else { ("rebalance", "rebalance") };
     let plan = InstancePlan { cluster: Some(name), ..program_plan(context, &COMPONENT, role, &workload) };
     let mut instance = Instance::new(context, &plan);

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use super::{OffsetRequest, Scope};
+use crate::model::part::lines::Feature;
 use crate::model::part::secret::SecretKey;
 use crate::model::resolved::{
     Context, HttpServer, MAIN, check_reference, connector_secret, holds_secret, looks_secret, move_to_secret,
@@ -66,12 +67,6 @@ pub enum ConnectorState {
     /// It is deleted if it exists. Its offsets stay, unless `offsets` deletes them.
     Absent,
 }
-
-/// The first versions of Connect that can stop connectors (KIP-875), and read their Secrets from a folder (KIP-632).
-const STOPS: (u32, u32) = (7, 5);
-const READS_SECRETS: (u32, u32) = (6, 1);
-/// The first one that creates a connector without starting it (KIP-980), so that its offsets can come first.
-const SETS_OFFSETS: (u32, u32) = (7, 7);
 
 /// The Connect clusters as connectors name them. The first one is that of the section itself.
 fn clusters<'a>(context: &'a Context) -> impl Iterator<Item = (&'a str, &'a HttpServer)> {
@@ -166,16 +161,16 @@ fn check_cluster(context: &Context, path: &[&str], connector: &Connector, findin
         return;
     }
     let version = context.version(&own.clusters.get(cluster).unwrap_or(own).version);
-    let mut needs = |is_used: bool, field: &str, first: (u32, u32), what: &str| {
-        if is_used && version.minor() < first {
+    let mut needs = |is_used: bool, field: &str, needed: Feature, what: &str| {
+        if is_used && !version.has(needed) {
             let sentence = format!("Connect of {} cannot {what}", version.0);
-            let fix = format!("take version {}.{} or later", first.0, first.1);
+            let fix = format!("take version {} or later", needed.first());
             context.error(findings, "unsupported-connector", &[path, &[field]].concat(), sentence, fix);
         }
     };
-    needs(connector.state == ConnectorState::Stopped, "state", STOPS, "stop connectors");
-    needs(connector.offsets.is_some(), "offsets", SETS_OFFSETS, "take offsets from the values");
-    needs(has_secrets, "configFromSecrets", READS_SECRETS, "read Secrets for connectors");
+    needs(connector.state == ConnectorState::Stopped, "state", Feature::StoppedConnectors, "stop connectors");
+    needs(connector.offsets.is_some(), "offsets", Feature::InitialState, "take offsets from the values");
+    needs(has_secrets, "configFromSecrets", Feature::DirectoryProvider, "read Secrets for connectors");
 }
 
 /// Returns the connectors as the program reads them.

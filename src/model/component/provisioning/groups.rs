@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use crate::model::component::derived::program_workload;
+use crate::model::part::lines::Feature;
 use crate::model::resolved::{Context, check_config, of_kafka};
 
 /// A consumer, share or Streams group. It need not have members yet.
@@ -20,16 +21,13 @@ pub struct Group {
     pub config: IndexMap<String, String>,
 }
 
-/// The first version whose groups have properties (KIP-848).
-const FIRST: (u32, u32) = (8, 0);
-
 /// Reports groups that Kafka would refuse.
 pub fn check(context: &Context, findings: &mut Findings) {
     let of_brokers = context.version(&context.values.kafka.version);
     let of_job = context.version(&program_workload(context).version);
     let too_old = [("platform.version", &of_brokers), ("provisioning.version", &of_job)]
         .into_iter()
-        .find(|(_, version)| version.minor() < FIRST);
+        .find(|(_, version)| !version.has(Feature::GroupProperties));
     for (id, group) in &context.values.groups {
         let path = ["groups", id];
         if id.is_empty() {

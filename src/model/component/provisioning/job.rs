@@ -13,14 +13,13 @@ use super::{
     COMPONENT, Provisioning, Scope, connectors, groups, index, quotas, schemas, servers, state, statements, teams,
     topics, users,
 };
+use crate::model::part::lines::Feature;
 use crate::model::resolved::{
     Context, Files, Instance, InstancePlan, JOB, Kafka, MAIN, Properties, SecretFiles, TemplateObject, env,
 };
 
 const DERIVED: &[(&str, &str)] = &[("bootstrap.servers", "kafka or external.kafka.bootstrap")];
 
-/// The first version whose clients can do all that the program needs.
-const FIRST: (u32, u32) = (7, 1);
 /// Seconds that a run waits for Kafka before it fails.
 const WAIT_SECONDS: u32 = 600;
 /// Seconds after which a run that was killed loses the lock.
@@ -63,7 +62,7 @@ impl<'a> Job<'a> {
         let workload = program_workload(context);
         let plan = InstancePlan { cluster: scope.team, ..program_plan(context, &COMPONENT, "job", &workload) };
         refuse_derived(context, &plan, DERIVED, findings);
-        check_program(context, &workload, FIRST, "the Job", findings);
+        check_program(context, &workload, Feature::ProvisioningClients, "the Job", findings);
         let mut instance = Instance::new(context, &plan);
         // Each attempt is a new pod, which reads the newest ConfigMaps.
         instance.restart_policy = Some("Never");

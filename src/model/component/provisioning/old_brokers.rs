@@ -3,15 +3,13 @@
 use kube_verdict::source::Findings;
 
 use super::quotas::SECTION;
+use crate::model::part::lines::Feature;
 use crate::model::resolved::Context;
-
-/// Kafka 2.7 has brought the API for SCRAM credentials (KIP-554), and the quota on mutations (KIP-599).
-const FIRST: (u32, u32) = (6, 1);
 
 pub(super) fn check(context: &Context, findings: &mut Findings) {
     let values = context.values;
     let version = context.version(&values.kafka.version);
-    if !values.kafka.enabled || version.minor() >= FIRST {
+    if !values.kafka.enabled || version.has(Feature::ScramApi) {
         return;
     }
     let mut warn = |path: &[&str], what: &str| {

@@ -10,6 +10,7 @@ use super::Scope;
 use super::topics::Presence;
 use crate::model::part::file::Loaded;
 use crate::model::part::format::Count;
+use crate::model::part::lines::Feature;
 use crate::model::resolved::Context;
 
 /// A subject of Schema Registry, with its newest schema.
@@ -122,7 +123,7 @@ fn strictness(context: &Context) -> Option<(Severity, &'static str)> {
     }
     let is_off = own.config.get("schema.validate.new.schemas").is_some_and(|value| value.eq_ignore_ascii_case("false"));
     let note = "or keep it, and set `schema.validate.new.schemas: false` in schemaRegistry.config";
-    (context.version(&own.version).minor() >= (8, 2) && !is_off).then_some((Severity::Error, note))
+    (context.version(&own.version).has(Feature::StrictAvro) && !is_off).then_some((Severity::Error, note))
 }
 
 impl Schema {

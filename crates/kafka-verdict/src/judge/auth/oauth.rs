@@ -50,10 +50,17 @@ fn validation<'o>(process: &Process<'o>, listener: &str) -> Option<Fault<'o>> {
             return any("that is the default of Kafka 4.1.0 and 4.1.1 (CVE-2026-33557)", fix);
         }
     }
-    let claim = ["issuer", "audience"]
-        .into_iter()
-        .find(|claim| get(&format!("sasl.oauthbearer.expected.{claim}")).is_none())?;
-    let sentence = format!("listener {} does not check the {claim} of tokens", quoted(listener));
+    let mut claims =
+        ["issuer", "audience"].into_iter().filter(|claim| get(&format!("sasl.oauthbearer.expected.{claim}")).is_none());
+    let is_waived = |claim: &str| {
+        get(&format!("sasl.oauthbearer.allow.unverified.{claim}"))
+            .is_some_and(|value| value.eq_ignore_ascii_case("true"))
+    };
+    let is_required = version >= Some((4, 4)) && get(KEYS).is_some();
+    let fatal = claims.clone().find(|claim| is_required && !is_waived(claim));
+    let claim = fatal.or(claims.next())?;
+    let effect = if fatal.is_some() { ", and Kafka 4.4 does not start without that" } else { "" };
+    let sentence = format!("listener {} does not check the {claim} of tokens{effect}", quoted(listener));
     Some(process.harms("token-claims", &handler, sentence, format!("set `{prefix}sasl.oauthbearer.expected.{claim}`")))
 }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.admin.Admin;
 
@@ -81,12 +82,13 @@ public final class Operations {
         Check.await(() -> {
             Admin admin = toControllers(operation, client);
             try {
-                if (operation.kind.equals("quorum-members"))
-                    return new Voters(admin, operation.controllers.keySet(), Voters::isGone).reasons();
                 Features features = new Features(admin, operation);
-                return operation.kind.equals("quorum-upgrade")
-                        ? features.makeQuorumDynamic()
+                if (operation.kind.equals("quorum-upgrade")) return features.makeQuorumDynamic();
+                Set<Integer> wanted = operation.controllers.keySet();
+                List<String> reasons = operation.kind.equals("quorum-members")
+                        ? new Voters(admin, wanted, Voters::isGone).reasons()
                         : features.raiseToNewest();
+                return reasons.isEmpty() ? Registrations.of(admin, wanted).reasons() : reasons;
             } finally {
                 admin.close(Duration.ZERO);
             }

@@ -29,6 +29,7 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.clients.admin.SupportedVersionRange;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.server.common.MetadataVersion;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,8 @@ class ChecksTest {
         return (Admin) Proxy.newProxyInstance(
                 Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (proxy, method, args) -> {
                     Object answer = answers.answer(method.getName(), args);
+                    if (method.getName().equals("describeCluster"))
+                        return make(method.getReturnType(), KafkaFuture.completedFuture(answer), null, null, null);
                     return make(
                             method.getReturnType(),
                             answer instanceof Map ? answer : KafkaFuture.completedFuture(answer));
@@ -113,6 +116,22 @@ class ChecksTest {
             assertFalse(Voters.isGone(endpoint));
         }
         assertTrue(Voters.isGone(endpoint));
+    }
+
+    @Test
+    void onlyControllersThatHaveLeftAndStoppedAreUnregistered() throws Exception {
+        List<Node> nodes = new ArrayList<>();
+        for (int id : List.of(1, 3, 4)) nodes.add(new Node(id, "host", id));
+        Admin admin = admin((method, args) -> List.copyOf(nodes));
+        Registrations check = new Registrations(
+                admin, Set.of(1), node -> node.id() != 3, id -> nodes.removeIf(node -> node.id() == id));
+        assertEquals(List.of("controller 4 has stopped, and is unregistered"), check.reasons());
+        assertEquals(List.of(), check.reasons());
+        assertEquals(2, nodes.size());
+        // An older Kafka keeps the registration, and the Job still ends.
+        assertEquals(
+                List.of(),
+                new Registrations(admin, Set.of(1), node -> true, id -> Registrations.unregister(admin, id)).reasons());
     }
 
     @Test

@@ -1,0 +1,184 @@
+//! The takeover of a release of cp-helm-charts, and its rollback.
+
+use serde_json::{Value, json};
+
+use super::histories::killed_everywhere;
+use super::lab::{Lab, platform_objects};
+use crate::support::binary::project;
+use crate::support::memory::{End, Manager, World, text};
+
+const ZOOKEEPER: &str = "statefulset.apps/rel-cp-zookeeper";
+const BROKERS: &str = "statefulset.apps/rel-cp-kafka";
+
+/// Returns what the chart renders with its defaults.
+fn manifest() -> String {
+    std::fs::read_to_string(project("tests/import/chart/default.yaml"))
+        .unwrap()
+        .replace("headless.kafka", "headless.streaming")
+}
+
+fn objects() -> Vec<Value> {
+    let served = manifest().replace("policy/v1beta1", "policy/v1");
+    served.split("\n---\n").filter_map(|one| serde_yaml::from_str(one).ok()).filter(Value::is_object).collect()
+}
+
+/// Returns the imported values, and `helm get manifest` as `release.yaml`.
+fn lab() -> Lab {
+    let lab = Lab::new(&[]);
+    lab.folder.write("chart.yaml", "{}");
+    lab.folder.write("values.yaml", lab.cpgen("import cp-helm-charts chart.yaml --release rel -n streaming"));
+    lab.folder.write("release.yaml", manifest());
+    lab
+}
+
+fn release() -> (Lab, World) {
+    let (lab, mut world) = (lab(), World::answering());
+    world.apply_all(&objects(), Manager::Update("helm"));
+    world.settle();
+    lab.cpgen("plan takeover release.yaml -f values.yaml");
+    (lab, world)
+}
+
+#[track_caller]
+fn assert_is_release(world: &World, story: &str) {
+    for object in objects() {
+        let live = &world.objects[&cpgen::cluster::ObjectRef::of(&object)];
+        assert_eq!([&live["spec"], &live["data"]], [&object["spec"], &object["data"]], "{story}");
+    }
+    assert_eq!(platform_objects(world).count(), 0, "{story}");
+    let mut pods = world.of_kind("Pod");
+    assert!(pods.all(|pod| pod["metadata"]["labels"]["cpgen.dev/platform"].is_null()), "{story}");
+}
+
+#[test]
+fn a_killed_takeover_goes_on() {
+    let (lab, world) = release();
+    let end = killed_everywhere(&lab, &world, "plan", &[], "values");
+    assert!(end.get("configmap/rel-cp-kafka-jmx-configmap").is_none());
+    let claims = |world: &World| {
+        Vec::from_iter(world.of_kind("PersistentVolumeClaim").map(|pvc| pvc["metadata"]["uid"].clone()))
+    };
+    assert_eq!(claims(&end), claims(&world));
+}
+
+#[test]
+fn a_job_asks_kafka_before_each_broker() {
+    let (lab, mut world) = release();
+    world.trail.clear();
+    lab.ends(&mut world, "plan", 0, &["complete"]);
+    let stopped = &world.kafka.as_ref().unwrap().stopped;
+    let nodes = Vec::from_iter(stopped.iter().filter(|pod| pod.len() <= "rel-cp-zookeeper-0".len()));
+    let expected =
+        ["zookeeper", "kafka"].map(|set| [0, 1, 2].map(|ordinal| format!("rel-cp-{set}-{ordinal}"))).concat();
+    assert_eq!(nodes, Vec::from_iter(&expected));
+    // One before anything changes, and one at the end.
+    assert_eq!(world.jobs_started, 5);
+}
+
+#[test]
+fn a_server_of_zookeeper_waits_for_the_others() {
+    let (lab, mut world) = release();
+    world.kafka.as_mut().unwrap().outside_quorum = Some("rel-cp-zookeeper-2");
+    lab.ends(&mut world, "plan", 1, &["rel-cp-zookeeper-2 is not in the quorum", "no progress"]);
+    assert!(!world.kafka.unwrap().stopped.iter().any(|pod| pod.starts_with("rel-cp-zookeeper")));
+}
+
+#[test]
+fn the_rollback_works_from_any_point_and_the_plan_runs_again() {
+    let (lab, start) = release();
+    let writes = lab.ends(&mut start.clone(), "plan", 0, &[]).writes;
+    for (forward, back) in (12..writes).step_by(17).chain([usize::MAX]).zip([3, 9, 20, 40].into_iter().cycle()) {
+        let mut world = start.clone();
+        lab.run(&mut world, "plan", End::AfterWrites(forward));
+        if lab.run(&mut world, "plan --rollback", End::AfterWrites(back)).code.is_some() {
+            continue;
+        }
+        let said = lab.ends(&mut world, "plan --rollback", 0, &["complete"]).said;
+        assert_is_release(&world, &format!("killed after {forward} and {back} writes\n{said}"));
+        if forward == usize::MAX {
+            let said = lab.ends(&mut world, "plan", 0, &["complete"]).said;
+            lab.assert_complete(&world, "values", &said);
+        }
+    }
+}
+
+#[test]
+fn a_broker_that_crashes_does_not_block_the_rollback() {
+    let (lab, mut world) = release();
+    lab.cpgen("plan takeover release.yaml -f values.yaml --set-string kafka.podAnnotations.crash=yes");
+    lab.ends(&mut world, "plan", 1, &["no progress"]);
+    let said = lab.ends(&mut world, "plan --rollback", 0, &["complete"]).said;
+    assert_is_release(&world, &said);
+}
+
+#[test]
+fn a_release_that_has_changed_since_the_plan_stops_it() {
+    let (lab, mut world) = release();
+    world.edit(BROKERS, |set| set["spec"]["template"]["spec"]["containers"][1]["env"][4]["value"] = "-Xmx4G".into());
+    assert_eq!(lab.ends(&mut world, "plan", 1, &["rel-cp-kafka has changed since the plan has read it"]).writes, 0);
+}
+
+#[test]
+fn live_objects_give_the_same_plan() {
+    let (lab, mut world) = release();
+    let live = world.objects.values().filter(|object| text(object, "/metadata/labels/release") == "rel");
+    lab.folder.write("live.json", json!({ "kind": "List", "items": Vec::from_iter(live) }).to_string());
+    lab.cpgen("plan takeover live.json -f values.yaml --output-dir live");
+    let saved = lab.folder.read("live/rollback-release/release/statefulset-rel-cp-kafka.yaml");
+    assert!(!saved.contains("uid") && !saved.contains("status:") && !saved.contains("managedFields"), "{saved}");
+    lab.ends(&mut world, "live", 0, &["complete"]);
+
+    lab.folder.write("late.json", world.get(ZOOKEEPER).unwrap().to_string());
+    let late = lab.folder.run(&["plan", "takeover", "late.json", "-f", "values.yaml"]);
+    assert!(late.code == 2 && late.stderr.contains("cpgen has already changed objects"), "{}", late.stderr);
+}
+
+#[test]
+fn values_that_would_not_find_the_data_get_no_plan() {
+    let lab = lab();
+    for (setting, reason) in [
+        ("naming.release=other", "has nothing of this name"),
+        ("platform.version=7.9.11", "it runs version 6.1, and the values have 7.9"),
+        ("kafka.replicas=4", "`replicas` is not as the release has it"),
+        ("kafka.storage.datadir-0.size=9Gi", "volumeClaimTemplates"),
+    ] {
+        let run = lab.folder.run(&["plan", "takeover", "release.yaml", "-f", "values.yaml", "--set", setting]);
+        assert!(run.code == 2 && run.stderr.contains(reason) && !lab.folder.has("plan"), "{setting}: {}", run.stderr);
+    }
+    lab.folder.write("old.yaml", manifest().replace(":6.1.0", ":5.5.0"));
+    let run = lab.folder.run(&["plan", "takeover", "old.yaml", "-f", "values.yaml"]);
+    assert!(run.code == 2 && run.stderr.contains("first upgrade the release to 6.1"), "{}", run.stderr);
+}
+
+#[test]
+fn a_password_of_the_release_reaches_no_file() {
+    let lab = lab();
+    let with_password = "{name: KAFKA_SSL_KEY_PASSWORD, value: hunter22}\n        - {name: KAFKA_LOG_DIRS";
+    lab.folder.write("release.yaml", manifest().replace("{name: KAFKA_LOG_DIRS", with_password));
+    lab.cpgen("plan takeover release.yaml -f values.yaml");
+    assert!(lab.folder.read("plan/01-take-over/README.md").contains("has a password, so the plan keeps no copy"));
+    let found =
+        std::process::Command::new("grep").args(["-r", "hunter22"]).arg(lab.folder.0.join("plan")).output().unwrap();
+    assert_eq!(found.status.code(), Some(1));
+}
+
+#[test]
+fn a_release_of_only_connect_needs_no_job() {
+    let lab = lab();
+    lab.folder.write("chart.yaml", "kafka: { bootstrapServers: 'PLAINTEXT://elsewhere:9092' }\ncp-schema-registry: { url: 'http://registry:8081' }");
+    lab.folder.write(
+        "values.yaml",
+        lab.cpgen("import cp-helm-charts chart.yaml --component cp-kafka-connect --release rel -n streaming"),
+    );
+    let mut own = objects();
+    own.retain(|object| text(object, "/metadata/name").starts_with("rel-cp-kafka-connect"));
+    let elsewhere = json!({ "kind": "List", "items": own }).to_string().replace("rel-cp-kafka-headless", "elsewhere");
+    let elsewhere = elsewhere.replace("rel-cp-schema-registry", "registry");
+    lab.folder.write("release.yaml", &elsewhere);
+    lab.cpgen("plan takeover release.yaml -f values.yaml");
+    let mut world = World::default();
+    world.apply_all(elsewhere.parse::<Value>().unwrap()["items"].as_array().unwrap(), Manager::Update("helm"));
+    let said = lab.ends(&mut world, "plan", 0, &["complete"]).said;
+    lab.assert_complete(&world, "values", &said);
+    assert_eq!(world.jobs_started, 0);
+}
