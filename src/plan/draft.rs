@@ -358,12 +358,15 @@ impl<'a> Draft<'a> {
 
     fn to_release(&self, way: Vec<Foreign>, folders: &mut IndexMap<String, Folder>, own: &str) -> Rollback {
         let (mut from, mut edges) = (own, Vec::new());
+        // Clients get back what they had, but `diff` cannot read all scripts of a chart.
+        let is_handled = |risk: &kube_verdict::diff::Risk| risk.stake != kube_verdict::diff::Stake::Data;
         for Foreign { folder, about, checked, actions, restarts } in way {
             folders.insert(
                 folder.to_owned(),
                 Folder { side: None, checked, about: about.to_owned(), then: String::new() },
             );
-            edges.push(Edge { restarts, ..self.transition(folders, from, folder).listed(folder, actions, &|_| false) });
+            edges
+                .push(Edge { restarts, ..self.transition(folders, from, folder).listed(folder, actions, &is_handled) });
             from = folder;
         }
         let note = "The pods of the chart come back one at a time, with the same checks. Helm manages them again, unless it has \

@@ -109,6 +109,8 @@ fn a_broker_that_crashes_does_not_block_the_rollback() {
     lab.ends(&mut world, "plan", 1, &["no progress"]);
     let said = lab.ends(&mut world, "plan --rollback", 0, &["complete"]).said;
     assert_is_release(&world, &said);
+    // The pods of the chart are no faults.
+    assert!(!said.contains("no leader") && !said.contains("leads to no pod"), "{said}");
 }
 
 #[test]

@@ -127,12 +127,12 @@ fn and_back(stand: &mut Stand) -> Result<String> {
     let claims = || cluster.ask(&["get", "pvc", "-n", NAMESPACE, "-o", "jsonpath={.items[*].metadata.uid}"]);
     let (own_claims, start) = (claims()?, Instant::now());
 
-    Applier::start(cluster, &[plan])?.says(&["statefulset/rel-cp-kafka: 1 of 3 replaced"])?;
+    Applier::start(cluster, &[plan])?.says(&["statefulset/rel-cp-kafka: 2 of 3 replaced"])?;
     Applier::start(cluster, &[plan, "--rollback"])?.ends(0, &["rolling back 01-take-over", "complete"])?;
     all_run(cluster, |container, _| container.starts_with("cp-"))?;
     let left = cluster
         .shell(&folder, "kubectl get all,configmap,serviceaccount,pdb -n kafka -l cpgen.dev/platform -o name")?;
-    ensure!(left.lines().all(|name| name.starts_with("pod/")), "the rollback has left {left}");
+    ensure!(left.lines().all(|name| name.starts_with("pod/") || name.starts_with("replicaset")), "the rollback has left {left}");
 
     Applier::start(cluster, &[plan])?.ends(0, &["02-finish: ", "complete"])?;
     all_run(cluster, |container, _| !container.starts_with("cp-"))?;

@@ -7,6 +7,7 @@ use super::{Findings, Kind, Problem, listed};
 use crate::observe::limits::CONTROLLER_LAG_SECONDS;
 use crate::observe::metrics::{IS_ACTIVE, IS_ZOOKEEPER_LEADER, RAFT_OFFSET, ZOOKEEPER_OFFSET};
 use crate::observe::read::POD;
+use crate::observe::rollout::pods_of;
 use crate::observe::{Fact, Observation, pod};
 
 #[derive(Debug, Serialize)]
@@ -111,9 +112,15 @@ fn elect(
     if let Some(reason) = observation.unread.get(POD) {
         return Fact::Unknown(reason.clone());
     }
-    let pods: Vec<&Value> = observation.servers().filter(|pod| (electorate.is_member)(pod)).collect();
-    let workloads = observation.workloads().filter(|workload| (electorate.is_member)(template(workload)));
-    let replicas: u64 = workloads.filter_map(|workload| workload["spec"]["replicas"].as_u64()).sum();
+    let workloads = || observation.workloads().filter(|workload| (electorate.is_member)(template(workload)));
+    // During a takeover, a workload has pods of the chart too.
+    let is_taken_over = |pod: &Value| {
+        pod::component(pod).is_empty()
+            && workloads().any(|workload| !pods_of(workload, std::slice::from_ref(pod)).is_empty())
+    };
+    let pods: Vec<&Value> =
+        observation.servers().filter(|pod| (electorate.is_member)(pod) || is_taken_over(pod)).collect();
+    let replicas: u64 = workloads().filter_map(|workload| workload["spec"]["replicas"].as_u64()).sum();
     let members = pods.len().max(replicas as usize).max(configured);
     let count = |pod: &Value, series| observation.reading(pod)?.count(series);
     let (answering, silent): (Vec<&Value>, Vec<&Value>) =
