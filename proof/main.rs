@@ -28,6 +28,7 @@ mod go;
 mod helm;
 mod kubeconform;
 mod links;
+mod long;
 mod loopback;
 mod mirror;
 mod monitoring;
@@ -61,24 +62,31 @@ mod workload {
 use std::process::ExitCode;
 use std::time::Instant;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use libtest_mimic::{Arguments, Trial};
+use long::{Attempt, Part};
 use real::Scope;
 
 /// From this duration on, a trial prints how long it took.
 const SLOW_SECONDS: u64 = 20;
 
+/// The kind of the trials that are not in the long run either.
+const BY_HAND: &str = "by hand";
+
 fn main() -> ExitCode {
     let arguments = Arguments::from_args();
-    let scope = match Scope::from_environment() {
+    let scope = match scope() {
         Ok(scope) => scope,
         Err(error) => {
             eprintln!("error: {error}");
             return ExitCode::from(2);
         }
     };
+    if std::env::var_os("CPGEN_STATUS").is_some() {
+        return long::print_status().inspect_err(|error| eprintln!("error: {error:#}")).unwrap_or(ExitCode::FAILURE);
+    }
     if arguments.list {
-        let all = [trials(), real::trials(scope, &arguments)].into_iter().flatten().collect();
+        let all = [chosen_trials(), real::trials(scope, &arguments)].into_iter().flatten().collect();
         return libtest_mimic::run(&arguments, all).exit_code();
     }
     if std::env::var_os("CPGEN_PREPARE").is_some() {
@@ -90,7 +98,7 @@ fn main() -> ExitCode {
         return real::run(scope, &arguments);
     }
     if scope == Scope::Existing {
-        let others = libtest_mimic::run(&arguments, trials());
+        let others = libtest_mimic::run(&arguments, chosen_trials());
         let real = real::run(scope, &arguments);
         return if others.has_failed() { others.exit_code() } else { real };
     }
@@ -104,28 +112,44 @@ fn main() -> ExitCode {
     }
 }
 
+/// Reads the scope, and checks the part of the long run if one is named.
+fn scope() -> Result<Scope> {
+    let scope = Scope::from_environment()?;
+    if let Some(part) = Part::chosen()? {
+        ensure!(scope == Scope::All, "CPGEN_PART needs CPGEN_REAL=all: run `.ci/long {}`", part.name);
+        ensure!(part.has_cases(), "the part `{}` has no case", part.name);
+    }
+    Ok(scope)
+}
+
 /// Runs the cases on a real Kubernetes, which mostly wait, and the other trials beside them. Returns true if all passed.
 fn run(scope: Scope, arguments: &Arguments) -> Result<bool> {
     // The cases take longest, so their builds get the whole machine.
     let sandboxes = real::start(scope, arguments);
-    let mut passed = !libtest_mimic::run(arguments, trials()).has_failed();
+    let mut passed = !libtest_mimic::run(arguments, chosen_trials()).has_failed();
     for sandbox in sandboxes? {
         passed &= sandbox.end()?;
     }
     Ok(passed)
 }
 
-fn trial(path: &str, run: fn()) -> Trial {
+fn trial(path: &str, run: impl FnOnce() + Send + 'static) -> Trial {
     let name = path.split_once("::").map_or(path, |(_, name)| name);
     let shown = name.to_owned();
     Trial::test(name, move || {
         let begin = Instant::now();
+        let attempt = Attempt::begin(&shown);
         run();
+        attempt.pass();
         if begin.elapsed().as_secs() >= SLOW_SECONDS {
             eprintln!("{shown} took {} s", begin.elapsed().as_secs());
         }
         Ok(())
     })
+}
+
+fn chosen_trials() -> Vec<Trial> {
+    trials().into_iter().filter(|trial| Part::admits(trial.name())).collect()
 }
 
 /// Returns all trials that need no cluster. Long ones are first, so that short ones run beside them.
@@ -155,6 +179,7 @@ fn trials() -> Vec<Trial> {
         builder::trials(),
         monitoring::trials(),
         new_component::trials(),
+        long::trials(),
     ];
     all.into_iter().flatten().collect()
 }

@@ -30,7 +30,9 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
-      - run: cargo run --locked -- --version
+      - run: cargo build --locked
+      - run: .ci/release/compare target/debug/cpgen
+        shell: bash
 
   # The packages as cargo verifies them, with the oldest Rust that Cargo.toml names.
   oldest-rust:

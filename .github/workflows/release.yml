@@ -23,7 +23,7 @@ jobs:
         with: { persist-credentials: false }
       - run: .ci/release/notes "$GITHUB_REF_NAME"
       - run: cargo build --profile dist --locked --config .cargo/static.toml --target "$TARGET"
-      - run: target/"$TARGET"/dist/cpgen --version
+      - run: .ci/release/compare target/"$TARGET"/dist/cpgen
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: ${{ matrix.platform }}
@@ -111,7 +111,7 @@ jobs:
           .ci/release/notes "$GITHUB_REF_NAME" |
             gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file - dist/*
 
-  # The documentation. It needs GitHub Pages with GitHub Actions as its source.
+  # The documentation. docs/contributing/release.md says what the repository needs for it.
   site:
     needs: publish
     runs-on: ubuntu-24.04

@@ -2,7 +2,7 @@
 //! failures.
 //!
 //! `cargo test --test proof -- real` runs the core. `CPGEN_REAL=all` runs everything, on both versions and with all
-//! control runs; `CPGEN_REAL=existing` uses the cluster of the current kubeconfig.
+//! control runs, and `.ci/long` does so in parts. `CPGEN_REAL=existing` uses the cluster of the current kubeconfig.
 
 mod applier;
 pub mod build;
@@ -25,7 +25,7 @@ use anyhow::{Result, bail};
 use libtest_mimic::Arguments;
 use sandbox::Part;
 
-pub use cases::{run, trials};
+pub use cases::{long_titles, run, trials};
 pub use sandbox::{Sandbox, is_inside};
 
 /// The set of cases to run.

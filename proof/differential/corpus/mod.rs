@@ -33,7 +33,9 @@ pub fn trials() -> Vec<Trial> {
             objects_are_judged_as_by_the_server,
         ),
         crate::trial("proof::differential::corpus::changed_custom_resources_too", changed_custom_resources_too),
-        crate::trial("proof::differential::corpus::other_validators", peers::table).with_ignored_flag(true),
+        crate::trial("proof::differential::corpus::other_validators", peers::table)
+            .with_kind(crate::BY_HAND)
+            .with_ignored_flag(true),
     ]
 }
 

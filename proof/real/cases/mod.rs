@@ -50,6 +50,7 @@ use std::time::Instant;
 use anyhow::Result;
 use libtest_mimic::{Arguments, Failed, Trial};
 
+use crate::long::{self, Attempt};
 use crate::real::Scope;
 use crate::real::build::{self, Minor};
 use crate::real::cluster::Cluster;
@@ -171,13 +172,25 @@ pub const CASES: &[&[Case]] = &[
     mistakes::CASES,
 ];
 
-/// Returns the cases of a run, each with its version. Inside a sandbox these are only the cases of its part.
-pub fn chosen(scope: Scope, arguments: &Arguments) -> Vec<(&'static Case, Minor)> {
+fn in_scope(scope: Scope, arguments: &Arguments) -> Vec<(&'static Case, Minor)> {
     let mut all = Vec::new();
     for minor in [Minor::Newest, Minor::Oldest] {
         let cases = CASES.iter().flat_map(|cases| cases.iter());
         all.extend(cases.filter(|case| case.when.minors(scope, arguments).contains(&minor)).map(|case| (case, minor)));
     }
+    all
+}
+
+/// Returns the names of the cases of the long run.
+pub fn long_titles() -> Vec<String> {
+    let all = in_scope(Scope::All, &Arguments::default()).into_iter();
+    all.filter(|(case, _)| case.when != When::WithServers).map(|(case, minor)| title(case, minor)).collect()
+}
+
+/// Returns the cases of a run, each with its version. Inside a sandbox these are only the cases of its part.
+pub fn chosen(scope: Scope, arguments: &Arguments) -> Vec<(&'static Case, Minor)> {
+    let mut all = in_scope(scope, arguments);
+    all.retain(|(case, minor)| long::Part::admits(&title(case, *minor)));
     all.retain(|(case, minor)| is_wanted(&title(case, *minor), arguments));
     all.retain(|(case, _)| Part::of_process().is_none_or(|part| part == case.shape.part()));
     // Cases that share a cluster run in a row, otherwise in the order of the list.
@@ -249,6 +262,7 @@ pub fn trials(scope: Scope, arguments: &Arguments) -> Vec<Trial> {
         Trial::test(title(case, minor), move || {
             let mut place = STAND.lock().map_err(|_| Failed::from("an earlier case panicked"))?;
             let begin = Instant::now();
+            let attempt = Attempt::begin(&title(case, minor));
             // On shared CI machines a cluster sometimes does not start. Only that gets a second try, never the case.
             let mut note = String::new();
             if std::env::var_os("CI").is_some()
@@ -266,6 +280,7 @@ pub fn trials(scope: Scope, arguments: &Arguments) -> Vec<Trial> {
                         &place.as_ref().map(Stand::describe).unwrap_or_default(),
                         &measured,
                     );
+                    attempt.pass();
                     Ok(())
                 }
                 Err(error) => {

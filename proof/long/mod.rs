@@ -1,0 +1,85 @@
+//! The long run in parts, and its results for each commit. `.ci/long` is its command.
+
+mod parts;
+mod results;
+mod status;
+
+pub use parts::Part;
+pub use results::Attempt;
+
+use std::process::ExitCode;
+
+use anyhow::Result;
+
+trials![each_case_is_in_one_part, only_a_clean_tree_is_a_commit, a_failure_stays_with_its_commit];
+
+/// Returns the names of all cases of the long run.
+fn cases() -> Vec<String> {
+    let trials = crate::trials().into_iter().filter(|trial| trial.kind() != crate::BY_HAND);
+    trials.map(|trial| trial.name().to_owned()).chain(crate::real::long_titles()).collect()
+}
+
+/// Prints which cases have passed on the current commit. Fails unless all have.
+pub fn print_status() -> Result<ExitCode> {
+    let commit = results::commit_in(&crate::support::binary::project(""));
+    let (text, is_complete) = status::status(&cases(), &results::read(&results::file()?)?, commit.as_deref());
+    print!("{text}");
+    Ok(if is_complete { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn each_case_is_in_one_part() {
+    let cases = cases();
+    assert!(cases.len() > 200, "only {} cases were found", cases.len());
+    let parts_of = |case: &String| Vec::from_iter(Part::all().filter(|part| part.has(case)).map(|part| part.name));
+    let wrong: Vec<_> = cases.iter().map(|case| (case, parts_of(case))).filter(|(_, parts)| parts.len() != 1).collect();
+    assert!(wrong.is_empty(), "give these cases one part in proof/long/parts.txt: {wrong:#?}");
+    let names: std::collections::BTreeSet<&str> = Part::all().map(|part| part.name).collect();
+    assert_eq!(names.len(), Part::all().count(), "two parts have the same name");
+}
+
+fn only_a_clean_tree_is_a_commit() {
+    let folder = crate::support::binary::Folder::with(&[("a", "1")]);
+    let git = |line: &str| {
+        let line = format!("-c user.name=test -c user.email=test@example.com -c commit.gpgsign=false {line}");
+        results::git(&folder.0, &Vec::from_iter(line.split(' '))).expect(&line)
+    };
+    let commit = || results::commit_in(&folder.0);
+    git("init");
+    git("add a");
+    git("commit -m first");
+    assert_eq!(commit(), Some(git("rev-parse HEAD")));
+    folder.write("a", "2");
+    assert_eq!(commit(), None);
+    git("commit -am second");
+    assert_eq!(commit(), Some(git("rev-parse HEAD")));
+    folder.write("untracked", "");
+    assert_eq!(commit(), None);
+}
+
+fn a_failure_stays_with_its_commit() {
+    let folder = crate::support::binary::Folder::new();
+    let file = folder.0.join("new/results.jsonl");
+    let cases = ["provisioning::a", "provisioning::b"].map(String::from);
+    let add = |commit: &str, case: usize, passed: bool| {
+        results::append(&file, &results::Outcome::new(commit, &cases[case], passed, 90)).expect("it is written");
+    };
+    let check = |commit: Option<&str>, is_complete: bool, lines: &[&str]| {
+        let (text, said) = status::status(&cases, &results::read(&file).expect("it is read"), commit);
+        let words = text.split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+        assert!(said == is_complete && lines.iter().all(|line| words.contains(line)), "{said}: {text}");
+    };
+    check(Some("one"), false, &["provisioning 0 of 2"]);
+    add("one", 0, true);
+    check(Some("one"), false, &["provisioning 1 of 2", "passed provisioning::a", "not run provisioning::b"]);
+    add("one", 1, true);
+    check(Some("one"), true, &["provisioning 2 of 2 one 3 min"]);
+    check(None, false, &["uncommitted", "provisioning 0 of 2 one 3 min"]);
+
+    for (case, passed) in [(0, true), (1, false), (1, true)] {
+        add("two", case, passed);
+    }
+    check(Some("two"), false, &["provisioning 1 of 2 one 3 min", "FAILED provisioning::b"]);
+
+    folder.write("new/results.jsonl", "{\"format\":2}\n");
+    assert!(results::read(&file).is_err_and(|error| format!("{error:#}").contains("format 2")));
+}
