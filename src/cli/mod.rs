@@ -7,6 +7,7 @@ mod apply;
 mod diff;
 mod examples;
 mod import;
+mod overview;
 mod plan;
 mod render;
 mod running;
@@ -34,9 +35,9 @@ use crate::emit::report::ReportFormat;
 
 pub use crate::moved::in_cli::*;
 
-/// Kubernetes manifests for Confluent Platform, checked before you apply them.
+/// Render checked Kubernetes manifests for Confluent Platform, and operate the running platforms.
 #[derive(Debug, Parser)]
-#[command(name = "cpgen", version, max_term_width = 100, after_help = EXIT_CODES)]
+#[command(name = "cpgen", version, max_term_width = 100, help_template = overview::template(), after_help = EXIT_CODES)]
 pub struct Cli {
     /// When to colour messages.
     #[arg(long, global = true, value_enum, default_value_t = Colour::Auto, value_name = "WHEN", display_order = 1000)]
@@ -71,17 +72,17 @@ pub enum Command {
     #[command(version)]
     #[command(after_help = examples::of("validate"))]
     Validate(Validate),
-    /// Check offline if Kafka would accept its configuration in manifests and properties files.
+    /// Check offline if Kafka would accept the settings in manifests or properties files.
     #[command(after_help = examples::of("lint"))]
     Lint(Lint),
-    /// Show what changes if you apply NEW over OLD: refused changes, pod restarts, risks and lost PVCs.
+    /// Show what applying NEW over OLD does: refusals, pod restarts, risks and lost PVCs.
     #[command(after_help = examples::of("diff"))]
     Diff(Diff),
     /// Write the stages of a change: manifests, checks and rollbacks.
     #[command(subcommand)]
     #[command(after_help = examples::of("plan"))]
     Plan(Plan),
-    /// Install or change a platform with your kubectl: check, apply, prune and wait.
+    /// Install, change, scale or upgrade a platform with your kubectl, in safe stages.
     Apply(Apply),
     /// Show whether a running platform is healthy, and the cause of each problem.
     Status(Status),
@@ -106,11 +107,11 @@ pub enum Command {
     /// Make the CAs, certificates and passwords that the values name, as manifests of Secrets.
     #[command(after_help = examples::of("secrets"))]
     Secrets(Secrets),
-    /// Convert Helm values, resources of an operator, or what a cluster has to values of cpgen.
+    /// Make values from those of a Helm chart, an operator, or a running Kafka.
     #[command(subcommand)]
     #[command(after_help = examples::of("import"))]
     Import(Import),
-    /// Show facts about a platform: values, addresses, images, requirements, resources, a diagram.
+    /// Show a platform's values, addresses, images, requirements, resources or diagram.
     #[command(subcommand)]
     #[command(after_help = examples::of("show"))]
     Show(Show),

@@ -50,6 +50,7 @@ fn argument(word: &str, verb: Option<&str>) -> Option<String> {
         Some("rollback" | "restart") if !word.starts_with('-') => {
             Some("write `--name NAME` for the name of the platform".to_owned())
         }
+        Some("explain") if !word.starts_with('-') => Some("put several words in quotes".to_owned()),
         Some("render" | "show") if is_file => Some(format!("write `-f {word}` for a values file")),
         Some("render" | "show") if !word.starts_with('-') => {
             Some(format!("write `--name {word}` for the name of the platform"))

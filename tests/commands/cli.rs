@@ -842,36 +842,6 @@ fn every_shell_gets_a_completion_script() {
 }
 
 #[test]
-fn help_is_complete_and_fits() {
-    let folder = Folder::new();
-    let mut page = String::new();
-    let verbs: &[&[&str]] = &[
-        &[],
-        &["render"],
-        &["show"],
-        &["show", "values"],
-        &["show", "endpoints"],
-        &["show", "images"],
-        &["show", "requirements"],
-        &["show", "resources"],
-        &["show", "diagram"],
-        &["show", "schema"],
-        &["show", "templates"],
-        &["init"],
-        &["explain"],
-        &["completion"],
-    ];
-    for verb in verbs {
-        let help = ok(folder.run(&[verb, &["--help"][..]].concat()));
-        assert!(help.lines().all(|line| line.chars().count() <= 100), "{help}");
-        let short = ok(folder.run(&[verb, &["-h"][..]].concat()));
-        assert!(short.contains("Usage: cpgen"));
-        page.push_str(&format!("==== cpgen {} --help\n\n{help}\n", verb.join(" ")));
-    }
-    insta::with_settings!({omit_expression => true}, { insta::assert_snapshot!("help", page) });
-}
-
-#[test]
 fn the_version_is_the_one_of_the_package() {
     let folder = Folder::new();
     assert_eq!(ok(folder.run(&["--version"])), format!("cpgen {}\n", env!("CARGO_PKG_VERSION")));
@@ -957,24 +927,4 @@ fn exit_codes_are_those_of_the_help() {
         assert_eq!(run.code, code, "{args:?}: {}", run.stderr);
         assert_eq!(run.stdout.is_empty(), code != 0, "{args:?}");
     }
-}
-
-#[test]
-fn the_help_of_each_command_has_examples_that_parse() {
-    use clap::{CommandFactory, Parser};
-    let mut top = cpgen::cli::Cli::command();
-    top.build();
-    let commands = top.get_subcommands().flat_map(|command| command.get_subcommands().chain([command]));
-    for command in commands.filter(|command| !command.is_hide_set() && command.get_after_help().is_some()) {
-        let help = command.get_after_help().unwrap().to_string();
-        let examples: Vec<&str> = help.lines().filter(|line| line.starts_with("  cpgen ")).collect();
-        assert!(!examples.is_empty(), "{}", command.get_name());
-        for example in examples {
-            let line = example.trim().split("  ").next().unwrap().split(['|', '>']).next().unwrap();
-            cpgen::cli::Cli::try_parse_from(line.split_whitespace())
-                .unwrap_or_else(|error| panic!("{example}: {error}"));
-        }
-    }
-    let lacks = |command: &&clap::Command| !command.is_hide_set() && command.get_after_help().is_none();
-    assert_eq!(Vec::from_iter(top.get_subcommands().filter(lacks).map(clap::Command::get_name)), ["help"]);
 }

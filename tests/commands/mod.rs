@@ -4,6 +4,7 @@ mod cli;
 mod errors;
 mod fleet;
 mod forward;
+mod help;
 mod init;
 mod renamed;
 mod search;

@@ -34,6 +34,18 @@ fn standard_terms_lead_to_their_keys_rules_and_alerts() {
 }
 
 #[test]
+fn a_task_leads_to_its_command() {
+    for (query, command) in
+        [("backup", "cpgen plan backup"), ("upgrade", "cpgen apply"), ("strimzi", "cpgen import strimzi")]
+    {
+        let text = cpgen(&["explain", query], "").text;
+        assert!(text.starts_with("COMMANDS:") && text.contains(&format!("\n    {command}\n")), "{query}: {text}");
+    }
+    let unquoted = crate::support::binary::Folder::new().run(&["explain", "consumer", "lag"]);
+    assert!(unquoted.stderr.contains("put several words in quotes"), "{}", unquoted.stderr);
+}
+
+#[test]
 fn names_come_first_and_each_can_be_explained() {
     let names = found("acls");
     assert_eq!(names[0], "users.NAME.acls");

@@ -64,7 +64,7 @@ fn flags(session: &Session, command: &str, names: &mut Names) {
         let words: Vec<&str> = line.split([' ', ',', '[', ']', ':']).filter(|word| !word.is_empty()).collect();
         match (heading, line.len() - line.trim_start().len(), &words[..]) {
             (_, 0, _) => heading = line,
-            ("Commands:", 2, [name, ..]) if *name != "help" => {
+            ("Commands:" | "Start:" | "Check:" | "Change:" | "Operate:", 2, [name, ..]) if *name != "help" => {
                 own.insert((*name).to_owned());
                 flags(session, &format!("{command} {name}"), names);
             }

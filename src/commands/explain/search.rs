@@ -1,11 +1,13 @@
-//! Finds the keys, properties, rules and alerts that mention some words.
+//! Finds the commands, keys, properties, rules and alerts that mention some words.
 
 use std::collections::{HashSet, VecDeque};
 
+use clap::{Command, CommandFactory};
 use serde_json::Value;
 
 use super::key::choices;
 use super::property;
+use crate::cli::Cli;
 use crate::commands::schema::{description, properties, resolved, wrapped};
 use crate::monitoring::alerts;
 use crate::rules::rules;
@@ -15,7 +17,7 @@ const MOST: usize = 12;
 
 /// Something that `cpgen explain` knows.
 struct Entry {
-    /// The argument that explains it.
+    /// The argument that explains it, or a command line.
     name: String,
     text: String,
 }
@@ -25,7 +27,10 @@ pub fn matches(root: &Value, query: &str) -> Option<String> {
     let properties = property::keys(query).into_iter().map(|(name, text)| Entry { name, text }).collect();
     let rules = rules().map(|rule| Entry { name: rule.name.to_owned(), text: rule.reason.to_owned() });
     let alerts = alerts().iter().map(|alert| Entry { name: alert.name.clone(), text: alert.runbook().to_owned() });
+    let mut cli = Cli::command();
+    cli.build();
     let groups = [
+        ("COMMANDS", best(commands(&cli, "cpgen"), query)),
         ("PROPERTIES", properties),
         ("KEYS", best(keys(root), query)),
         ("RULES", best(rules.collect(), query)),
@@ -44,7 +49,8 @@ pub fn matches(root: &Value, query: &str) -> Option<String> {
         }
         text.push('\n');
     }
-    (!text.is_empty()).then(|| text + "`cpgen explain NAME` says more about one of them.\n")
+    (!text.is_empty())
+        .then(|| text + "`cpgen explain NAME` says more about one of them, and `--help` about a command.\n")
 }
 
 /// Returns the entries that match, those with a matching name first, and of these the shortest.
@@ -78,6 +84,16 @@ fn humps(word: &str) -> impl Iterator<Item = &str> {
 /// Removes the `s` of a plural. That of `tls` and `dns` stays.
 fn singular(word: &str) -> &str {
     word.strip_suffix('s').filter(|rest| rest.len() > 2).unwrap_or(word)
+}
+
+/// Returns the commands below `parent` that have no subcommands.
+fn commands(parent: &Command, name: &str) -> Vec<Entry> {
+    if !parent.has_subcommands() {
+        let text = parent.get_about().map(|about| format!("{about}.")).unwrap_or_default();
+        return vec![Entry { name: name.to_owned(), text }];
+    }
+    let inner = parent.get_subcommands().filter(|inner| !inner.is_hide_set() && inner.get_name() != "help");
+    inner.flat_map(|inner| commands(inner, &format!("{name} {}", inner.get_name()))).collect()
 }
 
 /// Returns all keys. A setting that several places have is listed once: by its shortest path, and for the brokers if they have it.
