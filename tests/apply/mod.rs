@@ -1,6 +1,7 @@
 //! `cpgen apply`. This file has what happens before a cluster answers, and its modules use a cluster in memory. The cases
 //! `applying::` of the proofs have a real API server.
 
+mod bystanders;
 mod carried;
 mod deadline;
 mod downgrades;

@@ -21,7 +21,10 @@ fn read(lab: &Lab, world: &World, line: &str) -> Run {
     };
     lab.folder.write("revisions.json", list(&|map| map["metadata"]["labels"]["cpgen.dev/history"] == "orders"));
     lab.folder.write("all.json", list(&|_| true));
-    lab.folder.write("bin/kubectl", "#!/bin/sh\ncase $* in *history*) cat revisions.json ;; *) cat all.json ;; esac\n");
+    let kubectl = "#!/bin/sh
+        case $1 in get | config | version) ;; *) echo \"it has called: kubectl $*\" >&2; exit 1 ;; esac
+        case $* in *history*) cat revisions.json ;; *) cat all.json ;; esac";
+    lab.folder.write("bin/kubectl", kubectl);
     std::fs::set_permissions(lab.folder.0.join("bin/kubectl"), PermissionsExt::from_mode(0o755)).unwrap();
     let mut command =
         lab.folder.command(&Vec::from_iter(line.split(' ').chain(["--name", "orders", "-n", "streaming"])));

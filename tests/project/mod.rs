@@ -4,4 +4,5 @@ mod architecture;
 mod jars;
 mod pages;
 mod pipelines;
+mod promises;
 mod units;

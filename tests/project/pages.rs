@@ -191,3 +191,14 @@ fn named_keys_exist() {
     assert_eq!(unknown, Vec::<&&str>::new(), "the values have no such keys");
     assert!(keys.len() > 20, "only {} keys were found", keys.len());
 }
+
+#[test]
+fn the_runners_image_has_the_kubectl_that_its_page_names() {
+    let read = |path: &str| fs::read_to_string(project(path)).expect(path);
+    let image = read(".ci/release/Containerfile");
+    let version = image.lines().find_map(|line| line.strip_prefix("ARG KUBECTL=v1.")).expect("a version of kubectl");
+    let minor: u32 = version.split('.').next().and_then(|minor| minor.parse().ok()).expect("a minor version");
+    let page = read("docs/gitops.md");
+    assert!(page.contains(&format!("kubectl 1.{minor},")));
+    assert!(page.contains(&format!("Kubernetes 1.{} to 1.{}", minor - 1, minor + 1)));
+}
