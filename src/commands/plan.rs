@@ -11,7 +11,6 @@ use super::render::{summary, templates, waiting};
 use super::{Failure, Output, exceptions, files, input, stored};
 use crate::change::risks::check_accepted;
 use crate::cli::{Input, Plan, PlanChange, PlanInput};
-use crate::import::cp_helm_charts::live;
 use crate::manifest::json::unpacked;
 use crate::model::task::Waiver;
 use crate::plan::{self, Failover, Request, Side, Snapshots, Written, folder};
@@ -61,7 +60,7 @@ pub fn run(args: &Plan, output: &mut Output) -> Result<(), Failure> {
             let input = super::import::objects(&args.objects)?;
             let objects = Vec::from_iter(input.documents.iter().map(Tree::to_json));
             let (name, file) = (args.release.as_ref(), args.objects.display().to_string());
-            match live::release(&objects, name.map(String::as_str), &file)? {
+            match plan::chart_objects::release(&objects, name.map(String::as_str), &file)? {
                 Some(release) => of_values(&args.plan, output, |new, request| {
                     plan::cp_helm_charts::takeover(&release, new, &Request { accepted: &args.accept, ..*request })
                 }),

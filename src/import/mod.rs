@@ -5,7 +5,7 @@
 
 pub(crate) mod bitnami;
 pub(crate) mod cfk;
-pub(crate) mod cp_helm_charts;
+mod cp_helm_charts;
 mod engine;
 pub(crate) mod platform;
 mod properties;

@@ -42,7 +42,7 @@ pub(crate) use observed::with_sizes_of;
 pub(crate) use page::{PAGE, summary, visible_lines};
 pub(crate) use restore::{Snapshots, restore};
 pub(crate) use side::{Saved, Side, file_key};
-pub(crate) use takeover::{bitnami, cp_helm_charts};
+pub(crate) use takeover::{bitnami, chart_objects, cp_helm_charts};
 
 /// The rule of changes that no plan can make.
 const UNPLANNABLE: &str = "cannot-plan";

@@ -288,7 +288,7 @@ fn components_are_the_folders_on_disk() {
         .map(|entry| entry.unwrap().file_name().to_str().unwrap().to_string())
         .collect();
     assert!(
-        ["README.md", "loader", "part", "plugins", "security", "shared", "startup", "stopping"]
+        ["README.md", "loader", "mbeans", "part", "plugins", "security", "shared", "startup", "stopping"]
             .iter()
             .all(|name| drawn.remove(*name))
     );

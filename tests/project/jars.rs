@@ -41,7 +41,7 @@ fn no_jar_is_stale() {
 /// `kubectl apply` repeats a ConfigMap in an annotation of at most 256 KiB. Its metadata needs some of them.
 #[test]
 fn each_jar_fits_client_side_apply() {
-    assert_eq!(jars().len(), 10);
+    assert_eq!(jars().len(), 11);
     for jar in jars() {
         let encoded = fs::metadata(project(&jar)).expect("a file").len() * 4 / 3;
         assert!(encoded < 240 << 10, "{jar} has {encoded} bytes in base64: split it, as java/README.md says");
@@ -55,7 +55,8 @@ fn config_maps_name_digest_and_source_and_the_manual_lists_each_jar() {
         "{{ namespace: a, security: {{ mode: strict }}, kraft: {{ metadataVersion: newest }}, connect: {{ plugins: {{ a: {plugin} }} }} }}"
     );
     let mut digests = BTreeSet::new();
-    for map in [EVERYTHING, &others, "kafka: { roles: [broker, controller] }"]
+    let old = "platform: { version: 6.1.0, metadata: zookeeper }";
+    for map in [EVERYTHING, &others, "kafka: { roles: [broker, controller] }", old]
         .into_iter()
         .flat_map(|values| Objects::by(&["render", "-f", "-", "-o", "json"], values).0)
     {

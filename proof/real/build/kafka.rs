@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use super::cache::{Inputs, artefact};
 use super::command::{command, run};
@@ -56,9 +56,10 @@ pub fn jars(line: Line) -> Result<PathBuf> {
                 format!("-Djolokia.version={jolokia}"),
                 format!("-Djolokia.classifier={}", if jolokia.starts_with("1.6.") { "agent" } else { "" }),
                 // The jar of an agent contains its dependencies.
-                "-DexcludeTransitive=true".to_owned(),
+                "-DincludeArtifactIds=jmx_prometheus_javaagent,jolokia-jvm".to_owned(),
             ];
             download(&agents, &place.join("agents"), &options, log)?;
+            ensure!(files_below(&place.join("agents"))?.len() == 2, "Maven has not copied both agents");
         }
         compile(&stand_ins, &libs, &place.join("classes"), log)?;
         let plugin = place.join(PLUGIN);

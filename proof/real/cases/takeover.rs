@@ -132,7 +132,10 @@ fn and_back(stand: &mut Stand) -> Result<String> {
     all_run(cluster, |container, _| container.starts_with("cp-"))?;
     let left = cluster
         .shell(&folder, "kubectl get all,configmap,serviceaccount,pdb -n kafka -l cpgen.dev/platform -o name")?;
-    ensure!(left.lines().all(|name| name.starts_with("pod/") || name.starts_with("replicaset")), "the rollback has left {left}");
+    ensure!(
+        left.lines().all(|name| name.starts_with("pod/") || name.starts_with("replicaset")),
+        "the rollback has left {left}"
+    );
 
     Applier::start(cluster, &[plan])?.ends(0, &["02-finish: ", "complete"])?;
     all_run(cluster, |container, _| !container.starts_with("cp-"))?;

@@ -9,7 +9,6 @@ mod environment;
 mod heap;
 mod jvm;
 mod listeners;
-pub(crate) mod live;
 mod part;
 mod peers;
 mod protocols;

@@ -17,7 +17,15 @@ pub struct Image {
     pub digest: Digest,
 }
 
+/// The default of cp-helm-charts. Its brokers are those of the community edition, although it has Confluent's metrics reporter.
+pub(crate) const RETIRED: &str = "cp-enterprise-kafka";
+
 impl Image {
+    /// True if its tag follows the version, although later versions lack it.
+    pub(crate) fn is_retired(&self) -> bool {
+        self.repository.0.rsplit('/').next() == Some(RETIRED) && self.tag.0.is_empty() && self.digest.0.is_empty()
+    }
+
     /// Returns the image reference: `registry/confluentinc/cp-kafka:7.9.2`. `repository` and `tag` are used if the
     /// values leave them empty; `registry` may be empty.
     pub fn reference(&self, registry: &Registry, repository: &str, tag: &str) -> String {

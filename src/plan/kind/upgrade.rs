@@ -3,7 +3,6 @@
 use kafka_verdict::property::Version;
 use kube_verdict::source::Findings;
 
-use crate::model::component::kafka::has_retired_image;
 use crate::model::component::kraft::MetadataVersion;
 use crate::model::part::image::Image;
 use crate::model::part::lines::Feature;
@@ -80,7 +79,7 @@ fn brokers(version: &PlatformVersion, now: &State, target: &State) -> Step {
     let mut about = format!("The brokers get version {}.", version.0);
     let gets_server =
         target.values.kafka.image == Image::default() && target.values.platform.edition == Edition::Enterprise;
-    if has_retired_image(&now.values.kafka.image) && gets_server {
+    if now.values.kafka.image.is_retired() && gets_server {
         about.push_str(
             " **They become cp-server, which needs a licence.** `platform.edition: community` takes cp-kafka.",
         );
@@ -125,7 +124,7 @@ pub(in crate::plan) fn on_zookeeper(draft: &mut Draft) -> Result<(), Findings> {
         next.set(&["kafka", "version"], &*version.0);
         if version == *target.kafka_version() {
             follow("kafka", &start, &target, &mut next);
-        } else if has_retired_image(&start.values.kafka.image) {
+        } else if start.values.kafka.image.is_retired() {
             follow_repository(&start, &target, &mut next);
         }
         if version.minor() > start.kafka_version().minor() && !start.values.kafka.config.contains_key(PROTOCOL) {

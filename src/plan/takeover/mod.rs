@@ -4,6 +4,7 @@
 //! another. The second one gives the StatefulSets rolling updates, and removes what is left of the chart.
 
 pub(crate) mod bitnami;
+pub(crate) mod chart_objects;
 pub(crate) mod cp_helm_charts;
 mod settings;
 

@@ -97,6 +97,8 @@ impl<'o> Process<'o> {
     /// True if people bring classes with them.
     pub fn has_own_classes(&self) -> bool {
         let has_jars = |path: &str| path.ends_with(".jar") || path.contains("/share/java") || path.contains("/libs");
-        self.variables.contains_key("CLASSPATH") || self.mounts.iter().any(|mount| has_jars(&mount.path))
+        // These folders have agents, and are on no class path.
+        let mut mounts = self.mounts.iter().filter(|mount| !mount.path.starts_with("/usr/share/java/cp-base-"));
+        self.variables.contains_key("CLASSPATH") || mounts.any(|mount| has_jars(&mount.path))
     }
 }

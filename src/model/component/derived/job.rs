@@ -3,7 +3,6 @@
 use kube_verdict::source::Findings;
 use serde_json::{Map, Value, json};
 
-use crate::model::component::kafka::has_retired_image;
 use crate::model::part::image::Image;
 use crate::model::part::lines::{BRIDGE, Feature};
 use crate::model::part::resources::HeapRule;
@@ -109,7 +108,7 @@ pub(crate) fn measuring_plan<'a>(
 pub fn program_workload(context: &Context) -> Workload {
     let brokers = &context.values.kafka;
     let mut workload = context.values.provisioning.workload();
-    let is_retired = workload.version.is_some() && has_retired_image(&brokers.image);
+    let is_retired = workload.version.is_some() && brokers.image.is_retired();
     if workload.image == Image::default() && brokers.enabled && !is_retired {
         workload.image = brokers.image.clone();
     }

@@ -3,18 +3,10 @@
 use kube_verdict::source::Findings;
 
 use super::COMPONENT;
-use crate::model::part::image::Image;
+use crate::model::part::image::{Image, RETIRED};
 use crate::model::part::lines::{Feature, Line};
 use crate::model::part::version::minor;
 use crate::model::resolved::Context;
-
-/// Its brokers are those of the community edition, although it has Confluent's metrics reporter.
-const RETIRED: &str = "cp-enterprise-kafka";
-
-/// True if the tag of this image follows the version, although later versions lack it.
-pub(crate) fn has_retired_image(image: &Image) -> bool {
-    image.repository.0.rsplit('/').next() == Some(RETIRED) && image.tag.0.is_empty() && image.digest.0.is_empty()
-}
 
 /// Asks for another image where it is too old, does not exist, or would run beside controllers of another edition.
 pub(super) fn check(context: &Context, findings: &mut Findings) {
@@ -28,7 +20,7 @@ pub(super) fn check(context: &Context, findings: &mut Findings) {
             context.warning(findings, "old-brokers", &pool.path(&["image", "tag"]), sentence, fix);
         }
     }
-    for pool in context.facts.cluster.pools_of(&COMPONENT).filter(|pool| has_retired_image(&pool.workload.image)) {
+    for pool in context.facts.cluster.pools_of(&COMPONENT).filter(|pool| pool.workload.image.is_retired()) {
         let version = context.version(&pool.workload.version);
         let sentence = if version.has(Feature::NoEnterpriseKafkaImage) {
             format!("Confluent Platform {} has no image {RETIRED}", version.0)

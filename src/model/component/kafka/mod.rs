@@ -18,7 +18,6 @@ mod settings;
 mod shared;
 mod tiering;
 
-pub(crate) use image::has_retired_image;
 pub use pool::PoolSettings;
 pub(crate) use pool::{INHERITED, pools};
 pub use scaling::{Rebalance, ScaleGuard};

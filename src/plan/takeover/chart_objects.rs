@@ -1,4 +1,4 @@
-//! The objects of a release, from `kubectl get` or `helm get manifest`.
+//! The objects of a release of cp-helm-charts, from `kubectl get` or `helm get manifest`.
 
 use std::collections::BTreeSet;
 
@@ -6,9 +6,9 @@ use kube_verdict::pod::items;
 use kube_verdict::source::{Finding, Findings};
 use serde_json::Value;
 
+use super::cp_helm_charts::Release;
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
-use crate::plan::cp_helm_charts::Release;
 
 /// The kinds that the chart renders. Controllers make the pods, and its tests are no part of a release.
 const KINDS: [&str; 5] = ["ConfigMap", "Service", "PodDisruptionBudget", "Deployment", "StatefulSet"];
