@@ -42,6 +42,7 @@ mod readback;
 mod real;
 mod sarif;
 mod schemas;
+mod semver;
 mod servers;
 mod settings;
 
@@ -179,6 +180,7 @@ fn trials() -> Vec<Trial> {
         builder::trials(),
         monitoring::trials(),
         new_component::trials(),
+        semver::trials(),
         long::trials(),
     ];
     all.into_iter().flatten().collect()

@@ -59,10 +59,12 @@ pub struct Apply {
     pub field_manager: Option<String>,
     /// Be the GitOps runner of this platform, which finds its values in the cluster.
     #[arg(long, hide = true, value_name = "NAME", requires = "runner_id", conflicts_with_all = ["folder", "files", "accept", "dry_run", "rollback"])]
-    pub(crate) runner: Option<String>,
+    #[doc(hidden)]
+    pub runner: Option<String>,
     /// The id of the values for which the runner has been started.
     #[arg(long, hide = true, value_name = "ID", requires = "runner")]
-    pub(crate) runner_id: Option<String>,
+    #[doc(hidden)]
+    pub runner_id: Option<String>,
     /// Print each call of kubectl.
     #[arg(short, long, help_heading = "Cluster")]
     pub verbose: bool,

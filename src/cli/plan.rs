@@ -136,7 +136,7 @@ pub struct PlanTakeover {
     pub release: Option<String>,
     /// Let the Job pass although the running brokers have settings with this risk that the plan cannot see. Repeat it for several.
     #[arg(long, value_name = "RULE", value_delimiter = ',')]
-    pub(crate) accept: Vec<String>,
+    pub accept: Vec<String>,
     /// The platform that it becomes, and where the plan is written.
     #[command(flatten)]
     pub plan: PlanInput,

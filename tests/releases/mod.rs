@@ -2,6 +2,7 @@
 
 mod names;
 mod programs;
+mod reexported;
 mod release;
 
 use serde_json::{Value, json};
