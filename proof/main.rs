@@ -54,6 +54,7 @@ mod support;
 #[path = "../tests/workload"]
 mod workload {
     pub mod case;
+    pub mod http;
     pub mod kafka;
     pub mod own;
     pub mod security;

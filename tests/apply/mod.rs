@@ -17,6 +17,7 @@ mod restarts;
 mod runner;
 mod second_day;
 mod size;
+mod syncing;
 
 use std::os::unix::fs::PermissionsExt;
 

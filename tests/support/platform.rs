@@ -63,8 +63,13 @@ impl Objects {
     pub fn by(args: &[&str], input: &str) -> Objects {
         let run = cpgen(args, input);
         assert_eq!(run.code, 0, "{input}\n{}", run.messages);
-        let list: Value = serde_json::from_str(&run.text).expect("`-o json` prints JSON");
-        Objects(list["items"].as_array().expect("a List has items").clone())
+        Objects::listed(&run.text)
+    }
+
+    /// Reads what `-o json` has printed.
+    pub fn listed(text: &str) -> Objects {
+        let mut list: Value = serde_json::from_str(text).expect("`-o json` prints JSON");
+        Objects(std::mem::take(list["items"].as_array_mut().expect("a List has items")))
     }
 
     /// Returns the objects of one kind.

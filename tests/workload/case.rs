@@ -1,7 +1,7 @@
 //! A setting and its effect in the rendered objects. The effect must be absent without the setting.
 
 use std::collections::BTreeMap;
-use std::sync::Mutex;
+use std::sync::{Arc, Mutex};
 
 use serde_json::{Value, json};
 
@@ -112,7 +112,7 @@ impl Case {
                 return wrong;
             }
         };
-        let (Ok(before), Ok(after)) = (objects(before), objects(after).map_err(|said| wrong.push(said))) else {
+        let (Ok(before), Ok(after)) = (start(before), render(after).map_err(|said| wrong.push(said))) else {
             return wrong;
         };
         rendered(&after);
@@ -135,21 +135,20 @@ impl Case {
 }
 
 /// Renders values. Many cases start with the same platform, so the results are cached.
-fn objects(values: &Value) -> Result<Objects, String> {
-    static KNOWN: Mutex<BTreeMap<String, Objects>> = Mutex::new(BTreeMap::new());
+fn start(values: &Value) -> Result<Arc<Objects>, String> {
+    static KNOWN: Mutex<BTreeMap<String, Arc<Objects>>> = Mutex::new(BTreeMap::new());
     let text = values.to_string();
     if let Some(known) = KNOWN.lock().unwrap().get(&text) {
         return Ok(known.clone());
     }
-    let objects = rendered(values)?;
+    let objects = Arc::new(render(values)?);
     KNOWN.lock().unwrap().insert(text, objects.clone());
     Ok(objects)
 }
 
-fn rendered(values: &Value) -> Result<Objects, String> {
+fn render(values: &Value) -> Result<Objects, String> {
     let run = cpgen(&["render", "-f", "-", "-o", "json"], &values.to_string());
-    let list: Value = serde_json::from_str(&run.text).map_err(|_| format!("{values}\n{}", run.messages))?;
-    Ok(Objects(list["items"].as_array().cloned().unwrap_or_default()))
+    if run.code == 0 { Ok(Objects::listed(&run.text)) } else { Err(format!("{values}\n{}", run.messages)) }
 }
 
 /// Returns two platforms with every component except the one named beside them.

@@ -2,6 +2,7 @@
 //! Schema, so a new key fails here until it has a case.
 
 mod case;
+mod http;
 mod kafka;
 mod own;
 mod scaling;

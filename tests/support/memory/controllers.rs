@@ -45,19 +45,23 @@ impl World {
         let (names, before): (Vec<ObjectRef>, _) =
             (self.objects.keys().filter(is_active).cloned().collect(), self.versions);
         for name in names {
-            let object = self.objects[&name].clone();
-            let status = match &*name.kind {
-                "statefulset" => self.roll(&object),
-                "job" => self.work(&object),
+            let object = &self.objects[&name];
+            let mut status = match &*name.kind {
+                "statefulset" => self.roll(&object.clone()),
+                "job" if object["status"]["conditions"].is_null() => self.work(&object.clone()),
+                "job" => object["status"].clone(),
                 _ => {
-                    let count = replicas(&object);
+                    let count = replicas(object);
                     json!({ "replicas": count, "updatedReplicas": count, "availableReplicas": count, "readyReplicas": count })
                 }
             };
-            let mut object = self.objects[&name].clone();
-            object["status"] = status;
-            object["status"]["observedGeneration"] = object["metadata"]["generation"].clone();
-            self.store(object);
+            let object = &self.objects[&name];
+            status["observedGeneration"] = object["metadata"]["generation"].clone();
+            if object["status"] != status {
+                let mut object = object.clone();
+                object["status"] = status;
+                self.store(object);
+            }
         }
         self.replicate();
         self.versions > before
@@ -176,9 +180,6 @@ impl World {
     /// Returns the status of a Job, which takes three steps.
     fn work(&mut self, job: &Value) -> Value {
         let (stage, steps) = (label(job, STAGE), job["status"]["steps"].as_u64().unwrap_or(0));
-        if !job["status"]["conditions"].is_null() {
-            return job["status"].clone();
-        }
         if job["spec"]["parallelism"] == 0 {
             let failure = json!({ "conditions": [{ "type": "Failed", "status": "True" }] });
             return if job["spec"]["activeDeadlineSeconds"].is_null() { json!({}) } else { failure };
