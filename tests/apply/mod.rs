@@ -18,6 +18,7 @@ mod runner;
 mod second_day;
 mod size;
 mod syncing;
+mod takeover;
 
 use std::os::unix::fs::PermissionsExt;
 
