@@ -65,7 +65,7 @@ pub struct Forward {
     pub platform: Option<String>,
     /// Also listen on this IP of your machine, such as that of Docker's bridge. Whoever reaches it can use the ports.
     #[arg(long = "address", value_name = "IP", value_delimiter = ',')]
-    pub(crate) further_addresses: Vec<std::net::IpAddr>,
+    pub further_addresses: Vec<std::net::IpAddr>,
     /// The platform.
     #[command(flatten)]
     pub address: Address,
