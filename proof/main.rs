@@ -42,6 +42,7 @@ mod readback;
 mod real;
 mod sarif;
 mod schemas;
+mod semver;
 mod servers;
 mod settings;
 
@@ -53,6 +54,7 @@ mod support;
 #[path = "../tests/workload"]
 mod workload {
     pub mod case;
+    pub mod http;
     pub mod kafka;
     pub mod own;
     pub mod security;
@@ -179,6 +181,7 @@ fn trials() -> Vec<Trial> {
         builder::trials(),
         monitoring::trials(),
         new_component::trials(),
+        semver::trials(),
         long::trials(),
     ];
     all.into_iter().flatten().collect()
