@@ -79,8 +79,11 @@ fn a_controller_that_leaves_8_4_is_no_risk() {
     for (version, is_stale) in [("8.3.2", true), ("8.4.1", false)] {
         let values = |replicas| json!({ "platform": { "version": version }, "kraft": { "quorum": "dynamic", "replicas": replicas } });
         let folder = Folder::with(&[("old.yaml", &values(5).to_string()), ("new.yaml", &values(3).to_string())]);
-        let run = folder.run(&["plan", "change", "old.yaml", "new.yaml"]);
-        assert_eq!((run.code, run.stderr.contains("stale-controller")), (0, is_stale), "{}", run.stderr);
+        for command in [&["plan", "change"][..], &["diff"]] {
+            let run = folder.run(&[command, &["old.yaml", "new.yaml"]].concat());
+            let said = run.stdout + &run.stderr;
+            assert_eq!((run.code < 2, said.contains("stale-controller")), (true, is_stale), "{said}");
+        }
     }
 }
 

@@ -182,9 +182,8 @@ pub fn leaving(old: &Process, before: &Side, after: &Side) -> Option<Risk> {
     let is_unreadable = after.has(old.id) && after.process(old).is_none();
     let has_quorum = || before.cluster(old).any(|node| node.is_controller() && kept(node) > 0);
     let count = old.replicas - kept(old);
-    // cpgen's Job unregisters them, or says what keeps it from that.
-    let is_unregistered = old.image.is_some_and(|image| image.kafka >= (4, 4)) && has_job(after, old, "quorum-members");
-    let stays = count > 0 && !is_unreadable && !is_unregistered;
+    let can_be_unregistered = old.image.is_some_and(|image| image.kafka >= (4, 4));
+    let stays = count > 0 && !is_unreadable && !can_be_unregistered;
     (old.is_controller() && old.origin == Origin::Container && stays && has_quorum()).then(|| {
         let controllers = match old.first_id {
             Some(first) if count == 1 => format!("controller {} stays", first.saturating_add(kept(old))),
