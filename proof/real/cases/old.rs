@@ -33,7 +33,7 @@ fn operated(stand: &mut Stand, line: Line) -> Result<String> {
     let platform = of("ensemble", "old", stand, &[]).changed(&json!({
         "platform": { "version": line.version() },
         "zookeeper": { "replicas": 1 },
-        "kafka": { "config": config, "placement": { "zones": "none" } },
+        "kafka": { "config": config },
         "schemaRegistry": off, "connect": off, "restProxy": off, "ksql": off,
         "provisioning": { "version": (line < Line::V7_4).then(|| Line::V7.version()), "watcher": off },
         "topics": { TOPIC: { "partitions": 6, "config": { "retention.ms": 1_234_567_890 } } },
