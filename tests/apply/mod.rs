@@ -53,12 +53,12 @@ fn without_kubectl_or_a_connection_the_error_says_so() {
 fn what_is_wrong_offline_never_reaches_the_cluster() {
     let folder = Folder::with(&[("values.yaml", SMALL), ("wrong.yaml", "kafka: { replica: 3 }")]);
     assert_eq!(folder.run(&["plan", "rebalance", "--output-dir", "newer"]).code, 0);
-    folder.write("newer/plan.json", folder.read("newer/plan.json").replace("\"format\": 3", "\"format\": 4"));
+    folder.write("newer/plan.json", folder.read("newer/plan.json").replace("\"format\": 3", "\"format\": 5"));
     for (args, words) in [
         (&["apply"][..], "--yes"),
         (&["apply", "--yes", "-f", "wrong.yaml"], "replicas"),
         (&["apply", "--yes", "values.yaml"], "write `-f values.yaml`"),
-        (&["apply", "--yes", "newer"], "format 4"),
+        (&["apply", "--yes", "newer"], "format 5"),
     ] {
         let run = run(&folder, Some("exit 1"), args);
         assert!(run.code == 2 && run.stderr.contains(words), "{args:?}: {}", run.stderr);

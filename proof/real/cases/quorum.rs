@@ -68,7 +68,7 @@ fn unregistered(stand: &mut Stand) -> Result<String> {
     Applier::of(cluster, &smaller, &[])?.ends(0, &["is removed from the quorum", "is unregistered", "complete"])?;
     let list = "kubectl exec -n unregistered orders-kraft-0 -- kafka-cluster list-endpoints --bootstrap-controller localhost:9093";
     let registered = cluster.shell(cluster.folder(), list)?;
-    ensure!(registered.matches("orders-kraft-").count() == 2, "{registered}");
+    ensure!(registered.matches(" controller").count() == 2, "{registered}");
     Ok("a controller has left, and is not registered".to_owned())
 }
 
