@@ -62,8 +62,9 @@ fn each_case_has_its_finding() {
 
 #[test]
 fn rows_have_their_cells() {
-    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/data/combinations")).unwrap() {
-        for row in std::fs::read_to_string(entry.unwrap().path()).unwrap().lines().filter(|row| !row.starts_with('[')) {
+    let entries = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/data/combinations")).unwrap();
+    for table in entries.map(|entry| entry.unwrap().path()).filter(|path| !path.ends_with("README.md")) {
+        for row in std::fs::read_to_string(table).unwrap().lines().filter(|row| !row.starts_with('[')) {
             let cells: Vec<&str> = row.split('\t').collect();
             let is_whole = match cells[0] {
                 "needs" => (3..=4).contains(&cells.len()),
