@@ -25,6 +25,7 @@ use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
+use crate::manifest::is_workload;
 use certificate::Certificate;
 pub(crate) use health::{Health, Verdict, diagnose};
 use listener::{Advertised, Templates};
@@ -191,7 +192,7 @@ impl Observation {
     }
 
     fn workloads(&self) -> impl Iterator<Item = &Value> {
-        self.objects.iter().filter(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment")
+        self.objects.iter().filter(|object| is_workload(object))
     }
 
     /// Returns the pods that are meant to keep running: not those of Jobs, and not those that a Deployment has replaced.

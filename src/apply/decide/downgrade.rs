@@ -39,7 +39,7 @@ pub struct Downgrade {
     way_out: String,
 }
 
-fn version(object: &Value) -> Option<PlatformVersion> {
+pub(super) fn version(object: &Value) -> Option<PlatformVersion> {
     label(object, VERSION).map(|text| PlatformVersion(text.to_owned()))
 }
 

@@ -13,8 +13,9 @@ use kafka_verdict::property::Version;
 use serde_json::Value;
 
 use super::checks::Findings;
+use super::downgrade::version;
 use crate::apply::look::Snapshot;
-use crate::apply::look::inventory::{label, values_of};
+use crate::apply::look::inventory::values_of;
 use crate::apply::{Error, Result};
 use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
@@ -41,10 +42,6 @@ fn levels(version: &PlatformVersion, properties: &str) -> [Version; 2] {
         pin.unwrap_or(of_kafka(version))
     });
     [protocol, format.min(LAST_FORMAT)]
-}
-
-fn version(set: &Value) -> Option<PlatformVersion> {
-    label(set, "app.kubernetes.io/version").map(|text| PlatformVersion(text.to_owned()))
 }
 
 /// Returns those of the `restarted` StatefulSets for which the brokers have to be asked.

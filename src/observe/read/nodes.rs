@@ -10,6 +10,7 @@ use serde_json::Value;
 use super::survey::{ask, question};
 use crate::cluster::{Exec, Kubectl, at_once};
 use crate::manifest::json::text;
+use crate::model::component::zookeeper::CLIENT_PORT;
 use crate::observe::health::kafka::LOG_SIZE;
 use crate::observe::metrics::{Sample, ZOOKEEPER_OFFSET};
 use crate::observe::{Fact, Observation, pod};
@@ -121,12 +122,11 @@ pub(crate) fn ensemble_obstacle(
     next: &Value,
     servers: &[&Value],
 ) -> Fact<Option<String>> {
-    const PORT: u64 = 2181;
     let others = servers.iter().filter(|server| pod::name(server) != pod::name(next));
     let tasks =
-        others.map(|server| format!("zookeeper {} {} {PORT}", pod::name(server), text(server, "/status/podIP")));
+        others.map(|server| format!("zookeeper {} {} {CLIENT_PORT}", pod::name(server), text(server, "/status/podIP")));
     // In the pods of cp-helm-charts, an exporter comes first.
-    let is_server = |container: &&Value| items(container, "ports").any(|port| port["containerPort"] == PORT);
+    let is_server = |container: &&Value| items(container, "ports").any(|port| port["containerPort"] == CLIENT_PORT);
     let mut asking = next.clone();
     if let Some(server) = items(&next["spec"], "containers").find(is_server) {
         asking["spec"]["containers"] = Value::from([server.clone()]);

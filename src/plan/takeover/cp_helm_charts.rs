@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use super::{START, TITLE, adopt, careful, finish, is_in_the_way, overlap, settings};
 use crate::manifest::json::text;
 use crate::manifest::{Object, ObjectRef, is_workload};
+use crate::model::component::zookeeper::CLIENT_PORT;
 use crate::model::part::image::Image;
 use crate::model::part::lines::{BRIDGE, Feature, Line};
 use crate::model::part::version::minor;
@@ -177,7 +178,7 @@ fn properties(release: &Release) -> settings::OfStatefulSets {
 fn roll(workloads: &[&Value], job: Option<&Action>) -> (Vec<Action>, Vec<Restart>) {
     let (mut sets, deployments): (Vec<&Value>, Vec<&Value>) =
         workloads.iter().partition(|one| one["kind"] == "StatefulSet");
-    let is_ensemble = |set: &Value| items(server(set), "ports").any(|port| port["containerPort"] == 2181);
+    let is_ensemble = |set: &Value| items(server(set), "ports").any(|port| port["containerPort"] == CLIENT_PORT);
     // The Job needs ZooKeeper, which may be what a rollback has to repair.
     sets.sort_by_key(|set| !is_ensemble(set));
     let restart = |workload: &Value, course: &str| Restart {
