@@ -178,9 +178,7 @@ fn every_flag_and_every_defect_has_a_test() {
     for flag in flags {
         assert!(rows.iter().any(|(what, _)| *what == format!("`-{flag}`")), "no row for -{flag}");
     }
-    let tests = ["validate.rs", "custom_schemas.rs"].map(|file| {
-        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(file)).unwrap_or_default()
-    });
+    let tests = [include_str!("../../tests/check/validate.rs"), include_str!("../../tests/check/custom_schemas.rs")];
     for (what, test) in &rows {
         let name = test.trim_matches('`');
         let exists = !name.is_empty() && tests.iter().any(|text| text.contains(&format!("fn {name}(")));
