@@ -55,9 +55,9 @@ fn thirty_pods_take_no_more_calls_than_six() {
     let small = kafka();
     insta::assert_snapshot!(large.screen(0));
     small.screen(0);
-    assert_eq!((large.calls().len(), small.calls().len()), (5, 7), "{:?}", large.calls());
+    assert_eq!((large.calls().len(), small.calls().len()), (3, 5), "{:?}", large.calls());
     assert_eq!(large.run(&["-A", "--all-disks"]).code, 0);
-    assert_eq!(large.calls().len(), 4 + 30);
+    assert_eq!(large.calls().len(), 2 + 30);
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn what_an_older_role_or_watcher_does_not_show_is_not_checked() {
     site.delete("Service", "orders-kafka");
     let kinds = "services endpointslices.discovery.k8s.io ingresses.networking.k8s.io networkpolicies.networking.k8s.io \
                  poddisruptionbudgets.policy resourcequotas limitranges serviceaccounts";
-    kinds.split(' ').for_each(|kind| site.forbid("get-service", "list", kind));
+    kinds.split(' ').for_each(|kind| site.forbid("get-configmap", "list", kind));
     site.around.retain(|object| object["kind"] == "ConfigMap");
     let screen = site.screen(0);
     let last = screen.rsplit("\n\n").next().unwrap().split_whitespace().collect::<Vec<_>>().join(" ");

@@ -40,6 +40,7 @@ fn it_has_status_objects_events_and_logs_and_no_password() {
         "key.pem": "-----BEGIN PRIVATE KEY-----\nplanted-7\n-----END PRIVATE KEY-----\n",
     });
     let metadata = json!({ "name": "orders-kafka-config", "annotations": { "kubectl.kubernetes.io/last-applied-configuration": "planted-8" } });
+    site.around.retain(|rendered| rendered["metadata"]["name"] != metadata["name"]);
     site.kept.push(json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data, "binaryData": { "record": "planted-9" } }));
     let container = &mut site.object("orders-kafka-0")["spec"]["containers"][0];
     container["args"] = json!(["--token", "planted-10", "-Djavax.net.ssl.keyStorePassword=planted-11"]);

@@ -231,22 +231,16 @@ impl Site {
         let is_labelled = |object: &&Value| object["metadata"]["labels"]["cpgen.dev/platform"].is_string();
         let labelled: Vec<Value> = self.objects.iter().filter(is_labelled).cloned().collect();
         let of_pods: Vec<Value> = self.objects.iter().filter(|object| !is_labelled(object)).cloned().collect();
-        let of_kind = |kind: &str| Vec::from_iter(self.around.iter().filter(|object| object["kind"] == kind));
-        for kind in ["ConfigMap", "Secret"] {
-            let lines: String = of_kind(kind).into_iter().map(outline).collect();
-            self.folder.write(&format!("outlines/{}", kind.to_lowercase()), lines);
-        }
-        let listed = Vec::from_iter(self.around.iter().filter(|object| object["data"].is_null()).cloned());
-        let carried =
-            Vec::from_iter(self.around.iter().filter(|object| name(object).ends_with("-rendered-values")).cloned());
+        let (secrets, listed): (Vec<&Value>, _) = self.around.iter().partition(|object| object["kind"] == "Secret");
+        self.folder.write("outlines/secret", String::from_iter(secrets.into_iter().map(outline)));
+        let listed = Vec::from_iter(self.kept.iter().chain(listed).cloned());
         let claims = Vec::from_iter(of_pods.iter().filter(|object| object["kind"] == "PersistentVolumeClaim").cloned());
         for (first_kind, items) in [
             ("statefulset", &labelled),
             ("pod", &of_pods),
             ("event", &self.events),
-            ("configmap", &self.kept),
-            ("service", &listed),
-            ("--ignore-not-found", &[carried, claims].concat()),
+            ("configmap", &listed),
+            ("--ignore-not-found", &claims),
         ] {
             self.folder.write(&format!("lists/{first_kind}"), json!({ "kind": "List", "items": items }).to_string());
         }

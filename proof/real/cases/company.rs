@@ -5,7 +5,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail, ensure};
-use kube_verdict::source::shell_word;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -31,8 +30,6 @@ kraft: { minReadySeconds: 0 }
 ";
 const APPLY: &str = "-f quick.yaml --yes --timeout 6m";
 const NAME: &str = "--name events -n streaming";
-/// Names an optimized `cpgen`, which takes a fraction of the time.
-const BINARY: &str = "CPGEN_BINARY";
 const RUNNER: &str = "gitops: { runner: { tool: flux, image: cpgen.test/cpgen:runner } }\n";
 
 struct Site<'a> {
@@ -64,10 +61,7 @@ impl Site<'_> {
     }
 
     fn sh(&self, commands: &str) -> Result<String> {
-        let mut script = String::from("k() { kubectl -n streaming \"$@\"; }\n");
-        if let Some(binary) = std::env::var_os(BINARY) {
-            writeln!(script, "PATH={}:$PATH", shell_word(fs::canonicalize(binary)?.with_file_name("").display()))?;
-        }
+        let script = String::from("k() { kubectl -n streaming \"$@\"; }\n");
         let mut shell = self.cluster.command("bash")?;
         run(shell.args(["-euc", &(script + commands)]).current_dir(self.cluster.folder()))
     }

@@ -25,6 +25,9 @@ use serde_json::{Value, json};
 use crate::real::build::{self, Minor};
 use crate::real::sandbox;
 
+/// Names an optimized `cpgen` for the cases that measure it.
+const BINARY: &str = "CPGEN_BINARY";
+
 /// A running Kubernetes.
 pub struct Cluster {
     /// Its real nodes. Empty in the other shapes.
@@ -125,7 +128,8 @@ impl Cluster {
 
     /// Returns a program that finds `cpgen` and this cluster's `kubectl`.
     pub fn command(&self, program: &str) -> Result<Command> {
-        let cpgen = Path::new(env!("CARGO_BIN_EXE_cpgen")).parent().context("cpgen lies in a folder")?;
+        let cpgen = std::fs::canonicalize(std::env::var_os(BINARY).unwrap_or(env!("CARGO_BIN_EXE_cpgen").into()))?;
+        let cpgen = cpgen.parent().context("cpgen lies in a folder")?;
         let mut command = Command::new(program);
         let mut path = format!("{}:{}", cpgen.display(), std::env::var("PATH").unwrap_or_default());
         if let Some(control_plane) = &self.control_plane {

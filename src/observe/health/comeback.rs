@@ -11,7 +11,9 @@ use super::quorum::template;
 use super::{Findings, Kind, Problem, listed};
 use crate::cluster::Outline;
 use crate::manifest::json::text;
-use crate::observe::read::surroundings::{ACCOUNT, BUDGET, LIMIT_RANGE, QUOTA, SERVICE, Surroundings, requirements};
+use crate::observe::read::surroundings::{
+    ACCOUNT, BUDGET, LIMIT_RANGE, QUOTA, SERVICE, Surroundings, outline, requirements,
+};
 use crate::observe::roll::covering;
 use crate::observe::{Fact, Observation, pod, roll};
 use crate::overview::{PULL_KEY, Requirement};
@@ -94,11 +96,6 @@ fn orphans(observation: &Observation, around: &Surroundings, findings: &mut Find
 }
 
 fn references(observation: &Observation, around: &Surroundings, findings: &mut Findings) {
-    let outline = |object: &Value| Outline {
-        name: pod::name(object).to_owned(),
-        is_deleted: pod::is_stopping(object),
-        ..Outline::default()
-    };
     let accounts: Fact<Vec<Outline>> = around.of_kind(ACCOUNT).map(|all| all.iter().map(outline).collect());
     let mut needed: BTreeMap<(&str, String), (Requirement, Vec<String>)> = BTreeMap::new();
     for workload in observation.workloads() {

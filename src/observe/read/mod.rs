@@ -1,8 +1,8 @@
 //! Reads observations through kubectl.
 //!
-//! A healthy platform takes two `get` calls at once, and then a few `exec` and `get` calls at once, whatever its number of pods:
-//! one pod asks the others (`survey`). Events, logs and further `exec` calls follow only for what is wrong, and their number is
-//! limited.
+//! A healthy platform takes one `get` for its own objects, and one beside it for those around them. A few `exec` calls and a `get`
+//! of Secrets follow the first, whatever the number of pods: one pod asks the others (`survey`). Events, logs and further `exec`
+//! calls follow only for what is wrong, and their number is limited.
 
 mod answers;
 mod evidence;
@@ -12,6 +12,7 @@ mod survey;
 pub(super) mod watcher;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 use kube_verdict::pod::items;
 use serde_json::Value;
@@ -31,7 +32,7 @@ pub(crate) use nodes::{MetadataLevel, Partitions, Spoken, ensemble_obstacle, met
 pub const POD: &str = "pod";
 const CLAIM: &str = "persistentvolumeclaim";
 const KINDS: [&str; 5] = ["statefulset.apps", "deployment.apps", "job.batch", POD, CLAIM];
-const RECORD: &str = "configmap";
+const CONFIG_MAP: &str = "configmap";
 const LOCK: &str = "lease.coordination.k8s.io";
 
 /// How the reason begins if the user lacks a right.
@@ -84,9 +85,28 @@ pub(crate) fn lacking(kubectl: &dyn Kubectl, namespace: &str, platform: &str) ->
 
 /// Returns an observation for each platform that has a workload or a pod.
 pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observation>> {
-    let list = |kinds: &[&str], label| kubectl.list(&Query::new(scope.namespace, kinds).label(label, scope.platform));
-    let (listing, of_apply) = both(|| list(&KINDS, PLATFORM_LABEL), || list(&[RECORD, LOCK], record::LABEL));
-    let Listing { objects, unread } = listing?;
+    let list_around = |namespace: &str| {
+        let all = |kinds: &[&str]| Query::new(Some(namespace), kinds);
+        kubectl.list(&match scope.depth >= Depth::Clients {
+            true => all(&[&[CONFIG_MAP, LOCK][..], &surroundings::KINDS].concat()),
+            false => all(&[CONFIG_MAP, LOCK]).label(record::LABEL, scope.platform),
+        })
+    };
+    // If the namespace is known, that call begins at once.
+    let early = LazyLock::new(|| scope.namespace.map(list_around));
+    let observe_all = || {
+        let Listing { objects, unread } =
+            kubectl.list(&Query::new(scope.namespace, &KINDS).label(PLATFORM_LABEL, scope.platform))?;
+        Ok(at_once(&platforms(objects, &unread)?, |found| {
+            let late = LazyLock::new(|| list_around(&found.namespace));
+            completed(kubectl, found.clone(), scope.depth, &|| early.as_ref().unwrap_or_else(|| &late))
+        }))
+    };
+    both(observe_all, || LazyLock::force(&early)).0
+}
+
+/// Sorts the listed objects into platforms.
+fn platforms(objects: Vec<Value>, unread: &BTreeMap<String, Error>) -> Result<Vec<Observation>> {
     let mut platforms: BTreeMap<(String, String), Observation> = BTreeMap::new();
     for object in objects {
         let key = (text(&object, "/metadata/namespace").to_owned(), pod::label(&object, PLATFORM_LABEL).to_owned());
@@ -96,27 +116,41 @@ pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observ
     if let Some(refusal) = unread.values().next().filter(|_| platforms.is_empty()) {
         return Err(refusal.clone());
     }
-    let observe = |((namespace, platform), found): (&(String, String), &Observation)| {
-        let mut observation = Observation {
-            record: kept(&of_apply, RECORD, "ConfigMap", namespace, platform),
-            lock: kept(&of_apply, LOCK, "Lease", namespace, platform),
-            platform: platform.clone(),
-            namespace: namespace.clone(),
-            time: OffsetDateTime::now_utc().unix_timestamp(),
-            unread: unread.iter().map(|(kind, error)| (kind.clone(), why(error))).collect(),
-            ..found.clone()
-        };
-        add_unlabelled(kubectl, &mut observation);
-        for list in [&mut observation.objects, &mut observation.pods] {
-            list.sort_by_cached_key(pod::order);
-        }
-        if scope.depth > Depth::Lists {
-            survey::run(kubectl, &mut observation, scope.depth);
-            evidence::add(kubectl, &mut observation);
-        }
-        observation
+    let named = |((namespace, platform), found)| Observation {
+        platform,
+        namespace,
+        time: OffsetDateTime::now_utc().unix_timestamp(),
+        unread: unread.iter().map(|(kind, error)| (kind.clone(), why(error))).collect(),
+        ..found
     };
-    Ok(at_once(&Vec::from_iter(&platforms), |platform| observe(*platform)))
+    Ok(platforms.into_iter().map(named).collect())
+}
+
+/// Waits for the objects around a platform: its record and its lock, and from [`Depth::Clients`] on the surroundings.
+type Around<'a> = dyn Fn() -> &'a Result<Listing> + Sync + 'a;
+
+/// Adds what the list of a platform's own objects does not say.
+fn completed<'a>(
+    kubectl: &dyn Kubectl,
+    mut observation: Observation,
+    depth: Depth,
+    around: &Around<'a>,
+) -> Observation {
+    add_unlabelled(kubectl, &mut observation);
+    for list in [&mut observation.objects, &mut observation.pods] {
+        list.sort_by_cached_key(pod::order);
+    }
+    if depth > Depth::Lists {
+        survey::run(kubectl, &mut observation, depth, around);
+    }
+    let name = record::name(&observation.platform);
+    let kept =
+        |kind| of_kind(around(), kind).map(|all| all.iter().find(|one| pod::name(one) == name).copied().cloned());
+    (observation.record, observation.lock) = (kept(CONFIG_MAP), kept(LOCK));
+    if depth > Depth::Lists {
+        evidence::add(kubectl, &mut observation);
+    }
+    observation
 }
 
 impl Observation {
@@ -130,18 +164,12 @@ impl Observation {
     }
 }
 
-/// Returns the record or the lock of one platform.
-fn kept(listing: &Result<Listing>, kind: &str, title: &str, namespace: &str, platform: &str) -> Fact<Option<Value>> {
-    let is_own = |object: &&Value| {
-        object["kind"] == title
-            && object["metadata"]["namespace"] == namespace
-            && pod::name(object) == record::name(platform)
-    };
-    match listing {
-        Ok(listing) => match listing.unread.get(kind) {
-            None => Fact::Known(listing.objects.iter().find(is_own).cloned()),
-            Some(error) => Fact::Unknown(why(error)),
-        },
+/// Returns the listed objects of one kind.
+fn of_kind<'l>(listing: &'l Result<Listing>, kind: &str) -> Fact<Vec<&'l Value>> {
+    let title = kind.split('.').next().unwrap_or_default();
+    let is_own = |object: &&Value| text(object, "/kind").eq_ignore_ascii_case(title);
+    match listing.as_ref().and_then(|listing| listing.unread.get(kind).map_or(Ok(listing), Err)) {
+        Ok(listing) => Fact::Known(listing.objects.iter().filter(is_own).collect()),
         Err(error) => Fact::Unknown(why(error)),
     }
 }

@@ -7,9 +7,8 @@ use kube_verdict::yaml;
 use serde_json::Value;
 
 use super::watcher::{self, Inspection};
-use super::{at_once, both, why};
-use crate::cluster::{Kubectl, ObjectRef, Outline, Query};
-use crate::manifest::json::text;
+use super::{Around, CONFIG_MAP, both, of_kind, why};
+use crate::cluster::{Kubectl, ObjectRef, Outline};
 use crate::manifest::{CARRIED_VALUES, Object};
 use crate::observe::{Fact, Observation, pod};
 use crate::overview::{Requirement, referenced};
@@ -24,7 +23,7 @@ pub const SLICE: &str = "endpointslice.discovery.k8s.io";
 pub const INGRESS: &str = "ingress.networking.k8s.io";
 
 /// Anybody's object of these kinds can affect the platform.
-const KINDS: [&str; 8] = [SERVICE, SLICE, INGRESS, POLICY, BUDGET, QUOTA, LIMIT_RANGE, ACCOUNT];
+pub(super) const KINDS: [&str; 8] = [SERVICE, SLICE, INGRESS, POLICY, BUDGET, QUOTA, LIMIT_RANGE, ACCOUNT];
 
 /// The pods mount it as optional, so that those of older releases start without it. Today's scripts need it.
 const SHARED_SCRIPTS: &str = "shared-scripts";
@@ -72,41 +71,48 @@ pub fn requirements(workload: &Value) -> Vec<Requirement> {
     referenced(&[Object { template: String::new(), value }]).collect()
 }
 
-pub fn read(kubectl: &dyn Kubectl, observation: &Observation) -> Surroundings {
+pub(super) fn read(kubectl: &dyn Kubectl, observation: &Observation, listed: &Around<'_>) -> Surroundings {
     let namespace = observation.namespace.as_str();
-    let needed = observation.workloads().flat_map(requirements).filter(|requirement| requirement.kind == "Secret");
-    let secrets: BTreeSet<String> = needed.map(|requirement| requirement.name).collect();
-    let outlines = |(kind, names): &(&str, Vec<&str>)| match (*kind, names.is_empty()) {
-        // Without names, it would be all Secrets.
-        ("secret", true) => Fact::Known(Vec::new()),
-        _ => kubectl.outlines(namespace, kind, names).map_or_else(|error| Fact::Unknown(why(&error)), Fact::Known),
-    };
-    let requests = [("configmap", Vec::new()), ("secret", secrets.iter().map(String::as_str).collect())];
-    let ((listing, mut outlines), inspections) = both(
-        || both(|| kubectl.list(&Query::new(Some(namespace), &KINDS)), || at_once(&requests, outlines)),
-        || watcher::inspections(kubectl, namespace, &observation.pods, false),
-    );
-    let of_kind = |kind: &'static str| {
-        let is_own = |object: &&Value| kind.split('.').next() == Some(&text(object, "/kind").to_lowercase());
-        let objects = match listing.as_ref().and_then(|listing| listing.unread.get(kind).map_or(Ok(listing), Err)) {
-            Ok(listing) => Fact::Known(listing.objects.iter().filter(is_own).cloned().collect()),
-            Err(error) => Fact::Unknown(why(error)),
-        };
-        (kind, objects)
-    };
-    let (secrets, config_maps) = (outlines.pop().unwrap_or_default(), outlines.pop().unwrap_or_default());
-    let (objects, unlabelled_claims) = (KINDS.map(of_kind).into(), unlabelled_claims(kubectl, observation));
+    let (secrets, inspections) =
+        both(|| secrets(kubectl, observation), || watcher::inspections(kubectl, namespace, &observation.pods, false));
+    let unlabelled_claims = unlabelled_claims(kubectl, observation);
+    let owned = |kind| (kind, of_kind(listed(), kind).map(|all| all.iter().copied().cloned().collect()));
+    let maps = of_kind(listed(), CONFIG_MAP);
+    let config_maps = maps.map(|all| all.iter().copied().map(outline).collect());
+    let objects = KINDS.map(owned).into();
     let mut found = Surroundings { objects, config_maps, secrets, unlabelled_claims, values: None, inspections };
     let lacks_workload = |service: &Value| observation.owns(service) && observation.twin_workload(service).is_none();
     if found.all(SERVICE).iter().any(lacks_workload) {
-        let name = ObjectRef::new("", "ConfigMap", &format!("{}-{CARRIED_VALUES}", observation.platform));
-        let stored = kubectl.get(namespace, &[name]).unwrap_or_default();
-        found.values = stored.first().and_then(|map| {
+        let name = format!("{}-{CARRIED_VALUES}", observation.platform);
+        found.values = maps.known().and_then(|all| all.iter().find(|map| pod::name(map) == name)).and_then(|map| {
             let source = Source::new("", map["data"]["values.yaml"].as_str()?);
             Some(yaml::read(&source).ok()?.pop()?.value)
         });
     }
     found
+}
+
+/// Returns the name and the keys of a listed object, and whether it is being deleted.
+pub fn outline(object: &Value) -> Outline {
+    let entries = ["data", "binaryData"].into_iter().filter_map(|part| object[part].as_object()).flatten();
+    Outline {
+        name: pod::name(object).to_owned(),
+        keys: entries.map(|(key, _)| key.clone()).collect(),
+        is_deleted: pod::is_stopping(object),
+        ..Outline::default()
+    }
+}
+
+fn secrets(kubectl: &dyn Kubectl, observation: &Observation) -> Fact<Vec<Outline>> {
+    let needed = observation.workloads().flat_map(requirements).filter(|requirement| requirement.kind == "Secret");
+    let names: BTreeSet<String> = needed.map(|requirement| requirement.name).collect();
+    match Vec::from_iter(names.iter().map(String::as_str)).as_slice() {
+        // Without names, it would be all Secrets.
+        [] => Fact::Known(Vec::new()),
+        names => kubectl
+            .outlines(&observation.namespace, "secret", names)
+            .map_or_else(|error| Fact::Unknown(why(&error)), Fact::Known),
+    }
 }
 
 fn unlabelled_claims(kubectl: &dyn Kubectl, observation: &Observation) -> Fact<Vec<Value>> {

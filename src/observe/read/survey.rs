@@ -11,7 +11,7 @@ use std::time::Duration;
 use kube_verdict::pod::items;
 use serde_json::Value;
 
-use super::{Depth, MOST_AT_ONCE, answers, at_once, both, surroundings};
+use super::{Around, Depth, MOST_AT_ONCE, answers, at_once, both, surroundings};
 use crate::cluster::{ErrorKind, Exec, Kubectl, Result};
 use crate::manifest::json::text;
 use crate::observe::health::network::barriers;
@@ -44,12 +44,12 @@ impl<'v> Round<'v> {
 }
 
 /// Adds readings, interiors, settings and surroundings to an observation.
-pub fn run(kubectl: &dyn Kubectl, observation: &mut Observation, depth: Depth) {
+pub fn run(kubectl: &dyn Kubectl, observation: &mut Observation, depth: Depth, listed: &Around<'_>) {
     let mut running: Vec<Value> = observation.servers().filter(|pod| pod::is_running(pod)).cloned().collect();
     // Brokers reach every other pod.
     running.sort_by_key(|pod| (!pod::is_ready(pod), pod::component(pod) != "kafka"));
     let round = first_round(&running, depth);
-    let around = || (depth >= Depth::Clients).then(|| surroundings::read(kubectl, observation));
+    let around = || (depth >= Depth::Clients).then(|| surroundings::read(kubectl, observation, listed));
     let (outputs, around) = both(|| round.outputs(kubectl, &observation.namespace), around);
     let is_allowed = round.add(observation, outputs);
     if let Some(settings) = around.as_ref().and_then(|around| around.settings()) {

@@ -5,17 +5,15 @@ export LC_ALL=C
 # shellcheck disable=SC2034 # for metadata.sh and znodes.sh
 properties='(leader|follower)\.replication\.throttled\.rate|replica\.alter\.log\.dirs\.io\.max\.bytes\.per\.second|cordoned\.log\.dirs'
 
-# talk HOST PORT REQUEST...: prints the replies, each from a connection of its own.
+# talk HOST PORT REQUEST...: prints the replies. It opens one connection at a time, because Jolokia lets only ten wait, and the
+# kernel repeats a further one after a second.
 talk() {
   # shellcheck disable=SC2016 # for the inner bash
   timeout 5 bash -c '
     for request in "${@:3}"; do
-      exec {fd}<>"/dev/tcp/$1/$2" || exit
-      printf %b "$request" >&$fd
-      fds+=("$fd")
-    done
-    for fd in "${fds[@]}"; do
-      IFS= read -rN 999999999 -u "$fd" reply
+      exec 3<>"/dev/tcp/$1/$2" || exit
+      printf %b "$request" >&3
+      IFS= read -rN 999999999 -u 3 reply
       printf "%s\n" "$reply"
     done' - "$@"
 }
