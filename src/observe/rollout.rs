@@ -26,6 +26,11 @@ pub fn has_succeeded(job: &Value) -> bool {
         || job["status"]["succeeded"].as_u64() >= Some(job["spec"]["completions"].as_u64().unwrap_or(1))
 }
 
+/// True if Kubernetes has ended a Job after its `activeDeadlineSeconds`.
+pub fn has_passed_deadline(job: &Value) -> bool {
+    has(job, "Failed") && items(&job["status"], "conditions").any(|condition| condition["reason"] == "DeadlineExceeded")
+}
+
 /// True if the status is that of the current spec.
 pub fn is_observed(object: &Value) -> bool {
     object["status"]["observedGeneration"].as_u64() >= object["metadata"]["generation"].as_u64()

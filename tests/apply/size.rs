@@ -119,3 +119,19 @@ fn a_wait_goes_on_while_a_pod_advances_and_ends_when_it_stalls() {
         assert!((150..260).contains(&stalled.time.as_secs()), "{line}: {:?}", stalled.time);
     }
 }
+
+#[test]
+fn a_job_that_still_advances_at_its_deadline_runs_again() {
+    let topic = json!({ "topics": { "a": {} }, "provisioning": { "deadlineSeconds": 200 } });
+    let lab = Lab::new(&[("old", json!({})), ("topic", topic)]);
+    let installed = lab.answering("old");
+    // The steps that are left when it stalls, the exit code, and how often it runs again.
+    for (stalls_at, code, repeats) in [(0, 0, 2), (500, 1, 0), (350, 1, 1)] {
+        let mut world = installed.clone();
+        world.kafka = Some(Kafka { slow_start: Some((SlowStart::Provisioning, 500, stalls_at)), ..Kafka::default() });
+        let said = lab
+            .ends(&mut world, "-f topic.yaml --timeout=10m", code, &[["complete", "has failed"][usize::from(code)]])
+            .said;
+        assert_eq!(said.matches("so it runs again").count(), repeats, "{said}");
+    }
+}

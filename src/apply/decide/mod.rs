@@ -29,12 +29,14 @@ mod values;
 
 use std::sync::Arc;
 
+use serde_json::Value;
+
 use super::look::inventory::{Ownership, label, values_of};
 use super::look::{Needs, Snapshot};
 use super::store::record::Record;
 use super::{Error, LoadedPlan, Options, Result};
 use crate::change::accept::Objection;
-use crate::cluster::ApplyMode;
+use crate::cluster::{ApplyMode, ObjectRef};
 use crate::manifest::Object;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::owner::Tool;
@@ -140,6 +142,13 @@ pub(super) struct Decision {
 }
 
 impl Decision {
+    /// Returns the manifest that one of its steps applies.
+    pub fn applied(&self, name: &ObjectRef) -> Option<&Value> {
+        let mut objects =
+            self.steps.iter().flat_map(|step| if let Step::Apply(objects) = step { &objects[..] } else { &[] });
+        objects.find(|object| ObjectRef::of(object) == *name)
+    }
+
     /// Returns the decision to do nothing.
     fn empty(standing: &Standing) -> Decision {
         let (heading, description, objections, checks, question, steps, way_back) = Default::default();

@@ -25,7 +25,7 @@ pub struct Headway {
     /// It grows with each progress.
     pub steps: u64,
     gauges: HashMap<String, Gauge>,
-    /// The lines that have counted, by the UID of their pod.
+    /// The lines that have counted, by the UID of a node's pod or the name of a Job.
     lines: HashMap<String, HashSet<String>>,
 }
 
@@ -92,7 +92,7 @@ impl Headway {
     /// A Job prints a line for each change, and one a minute while a copy advances.
     fn of_provisioning(&mut self, pod: &Value, log: &str) -> Option<String> {
         let last = log.lines().last();
-        self.is_new(pod, last).then(|| format!("{}: {}", pod::name(pod), last.unwrap_or_default()))
+        self.is_new(pod::creator(pod).1, last).then(|| format!("{}: {}", pod::name(pod), last.unwrap_or_default()))
     }
 
     /// Reads what Kafka's `LogManager` and `LogLoader` print.
@@ -105,7 +105,7 @@ impl Headway {
             sentences.extend(estimate.map(|rest| format!("{name} has loaded {done} of {total} logs in {disk}{rest}")));
         }
         // One large log takes long, and has a line for each segment.
-        let recovers = self.is_new(pod, recovered_segment(log)).then(|| format!("{name} recovers its logs"));
+        let recovers = self.is_new(uid(pod), recovered_segment(log)).then(|| format!("{name} recovers its logs"));
         sentences.into_iter().min().or(recovers)
     }
 
@@ -127,9 +127,9 @@ impl Headway {
         Some(format!("{name} catches up, and is {} behind{estimate}", bytes(behind)))
     }
 
-    fn is_new(&mut self, pod: &Value, line: Option<&str>) -> bool {
-        let is_known = self.lines.contains_key(uid(pod));
-        let seen = self.lines.entry(uid(pod).to_owned()).or_default();
+    fn is_new(&mut self, source: &str, line: Option<&str>) -> bool {
+        let is_known = self.lines.contains_key(source);
+        let seen = self.lines.entry(source.to_owned()).or_default();
         let is_new = line.is_some_and(|line| seen.insert(line.to_owned())) && is_known;
         self.steps += u64::from(is_new);
         is_new

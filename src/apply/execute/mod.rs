@@ -70,14 +70,14 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             if let Some(state) = state_during(step) {
                 self.session.if_interrupted(&state, "continues");
             }
-            self.execute(step, &decision.mode, &waiter)?;
+            self.execute(step, decision, &waiter)?;
         }
         Ok(())
     }
 
-    fn execute(&mut self, step: &Step, mode: &ApplyMode, waiter: &Waiter) -> Result<()> {
+    fn execute(&mut self, step: &Step, decision: &Decision, waiter: &Waiter) -> Result<()> {
         let Session { cluster, console, .. } = self.session;
-        let (kubectl, namespace) = (cluster.kubectl, &cluster.namespace);
+        let (kubectl, namespace, mode) = (cluster.kubectl, &cluster.namespace, &decision.mode);
         match step {
             Step::Say(text) => console.say(text),
             Step::Remember(objects) => self.store.remember(objects)?,
@@ -116,7 +116,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::Apply(objects) => self.apply(objects, mode)?,
             Step::ReplacePods(set, check) => pods::replace(waiter, set, check.as_ref(), &mut |pod| {
                 if let Some(BeforePod::Job(job)) = check.as_ref().filter(|_| has(pod, "Ready")) {
-                    self.execute(job, mode, waiter)?;
+                    self.execute(job, decision, waiter)?;
                 }
                 (self.guard)(&self.expected, Gate::Pod(pod))
             })?,
@@ -124,7 +124,10 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
                 pods::restart(waiter, pods, &mut |pod| (self.guard)(&self.expected, Gate::Pod(pod)))?
             }
             Step::AnnounceStop(pods) => pods::announce_stop(self.session, pods)?,
-            Step::Wait(names, needs_all) => waiter.for_rollouts(names, *needs_all)?,
+            Step::Wait(names, needs_all) => waiter.for_rollouts(names, *needs_all, &mut |job| {
+                let Some(manifest) = decision.applied(job) else { return Ok(false) };
+                self.start_job(job, std::slice::from_ref(manifest), mode, waiter).map(|()| true)
+            })?,
             Step::WaitUntilGone(pods) => waiter.until_gone(pods)?,
             // Its gate is all that it does.
             Step::Verify => {}
@@ -139,6 +142,11 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
     }
 
     fn run_job(&mut self, job: &ObjectRef, objects: &[Value], mode: &ApplyMode, waiter: &Waiter) -> Result<()> {
+        self.start_job(job, objects, mode, waiter)?;
+        waiter.for_rollouts(std::slice::from_ref(job), true, &mut |_| Ok(false))
+    }
+
+    fn start_job(&mut self, job: &ObjectRef, objects: &[Value], mode: &ApplyMode, waiter: &Waiter) -> Result<()> {
         let job = std::slice::from_ref(job);
         let live = self.session.cluster.get(job)?;
         // One that still runs is that of a run that was killed.
@@ -147,8 +155,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             waiter.until_gone(&self.delete(job, Cascade::Background)?)?;
             (self.guard)(&self.expected, Gate::Objects)?;
         }
-        self.apply(objects, mode)?;
-        waiter.for_rollouts(job, true)
+        self.apply(objects, mode)
     }
 
     /// Starts to delete those of the objects that the run has seen, and returns them.

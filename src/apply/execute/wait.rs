@@ -20,7 +20,7 @@ use crate::apply::session::Session;
 use crate::apply::{Error, Result};
 use crate::cluster::{ErrorKind, Logs, ObjectRef, Query};
 use crate::manifest::json::text;
-use crate::observe::rollout::{self, Rollout, has, pods_of};
+use crate::observe::rollout::{self, Rollout, has, has_passed_deadline, pods_of};
 use crate::observe::{reason, warnings};
 
 /// The least time between two looks.
@@ -148,7 +148,15 @@ impl Waiter<'_> {
     }
 
     /// Waits until workloads have rolled out and Jobs are complete. It prints the logs of the Jobs of plans.
-    pub fn for_rollouts(&self, names: &[ObjectRef], needs_all: bool) -> Result<()> {
+    ///
+    /// Kubernetes ends a provisioning Job at its deadline, however well a copy goes. If the Job has advanced since its start, `start_again`
+    /// gets it, and returns true if it runs again.
+    pub fn for_rollouts(
+        &self,
+        names: &[ObjectRef],
+        needs_all: bool,
+        start_again: &mut dyn FnMut(&ObjectRef) -> Result<bool>,
+    ) -> Result<()> {
         let Session { cluster, console, options, .. } = self.session;
         let kinds: BTreeSet<String> = names.iter().map(ObjectRef::resource).collect();
         let watched = cluster.query(&kinds.iter().map(String::as_str).collect::<Vec<_>>());
@@ -157,8 +165,16 @@ impl Waiter<'_> {
         // What is complete stays so: a pod that a later fault restarts does not belong to this change.
         let (mut open, mut headway) = (names.to_vec(), Headway::default());
         let jobs = names.iter().filter(|name| name.is_job()).count() as u64;
+        let mut advanced: BTreeSet<ObjectRef> = BTreeSet::new();
         self.until(Some(&watched), |turn| {
             let mut found = cluster.get(&open)?;
+            for job in found.iter_mut().filter(|object| has_passed_deadline(object)) {
+                let name = ObjectRef::of(job);
+                if advanced.remove(&name) && start_again(&name)? {
+                    console.say(format!("  {} still worked at its deadline, so it runs again", short(&name)));
+                    job["status"] = Value::Null;
+                }
+            }
             found.sort_by_cached_key(|object| {
                 let name = ObjectRef::of(object);
                 open.iter().position(|own| *own == name)
@@ -186,6 +202,7 @@ impl Waiter<'_> {
                 let objects = Vec::from_iter(stuck.iter().map(|(_, object, _)| *object));
                 let advances = headway.of_objects(cluster, &objects, &pods, turn.waited);
                 for ((name, object, rollout), advance) in stuck.into_iter().zip(advances) {
+                    advanced.extend(advance.as_ref().map(|_| name.clone()));
                     let why = advance
                         .filter(|_| !rollout.has_failed)
                         .unwrap_or_else(|| reason(cluster.kubectl, object, &pods, &events));

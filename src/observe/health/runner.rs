@@ -1,6 +1,5 @@
 //! Why the GitOps runner has failed, or does not start.
 
-use kube_verdict::pod::items;
 use kube_verdict::source::shell_word;
 use serde_json::Value;
 
@@ -57,8 +56,7 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
 
 /// Says what helps if the pod of a runner's Job does not start, or has not started before the deadline.
 fn explain_start(observation: &Observation, job: &Value, problem: &mut Problem) {
-    let is_late = items(&job["status"], "conditions").any(|condition| condition["reason"] == "DeadlineExceeded");
-    if problem.kind == Kind::JobFailed && is_late {
+    if problem.kind == Kind::JobFailed && rollout::has_passed_deadline(job) {
         LATE.clone_into(&mut problem.cause);
     }
     let pods = rollout::pods_of(job, &observation.pods);

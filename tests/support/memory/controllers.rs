@@ -205,7 +205,10 @@ impl World {
                 self.store(pod);
                 self.store(job);
             }
-            return json!({ "active": 1, "steps": 1 });
+            if job["spec"]["activeDeadlineSeconds"].as_u64().is_some_and(|deadline| steps >= deadline) {
+                return json!({ "conditions": [{ "type": "Failed", "status": "True", "reason": "DeadlineExceeded" }] });
+            }
+            return json!({ "active": 1, "steps": steps + 1 });
         }
         if steps < 2 || stage != "backup" && !self.is_kafka_up() {
             return json!({ "active": 1, "steps": 2.min(steps + 1) });

@@ -82,8 +82,8 @@ component! {
     repair: bool = false,
     /// Bytes per second that each broker may copy at most while replicas move.
     move_throttle: Bytes = Bytes("50Mi".to_string()),
-    /// Kubernetes ends a Job after so many seconds, also one whose pod cannot start. Raise it before a change of `replicas`
-    /// that copies for longer.
+    /// Kubernetes ends a Job after so many seconds, also one whose pod cannot start. `cpgen apply` and the GitOps runner start
+    /// it again if it was making progress. With other tools, raise this before a change of `replicas` that copies for longer.
     deadline_seconds: Count = Count(2 * 3600),
     /// A run that would delete more than this deletes nothing, and fails.
     max_deletions: u32 = 5,
