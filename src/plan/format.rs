@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 
 use crate::manifest::ObjectRef;
 use crate::manifest::json::text;
-use crate::passwords::looks_secret;
+use crate::passwords::{looks_secret, scrub};
 
 /// The annotation of what a restore creates, with the uid of the VolumeSnapshot in the backup.
 pub const RESTORED_FROM: &str = "cpgen.dev/restored-from";
@@ -182,8 +182,8 @@ pub fn revision(object: &Value) -> String {
     format!("{}/{}", object["metadata"]["uid"].as_str().unwrap_or_default(), object["metadata"]["generation"])
 }
 
-/// Returns a text that changes with the replicas, images and variables of a workload, and is the same for its manifest and for the
-/// live object. Passwords do not count.
+/// Returns a text that changes with the replicas, images, commands, variables and mounts of a workload, and is the same for its
+/// manifest and for the live object. Passwords do not count.
 pub fn fingerprint(workload: &Value) -> String {
     let mut sum = Sha256::new();
     // An autoscaler may own the replicas of a Deployment.
@@ -193,7 +193,16 @@ pub fn fingerprint(workload: &Value) -> String {
     for container in items(&workload["spec"]["template"]["spec"], "containers") {
         let variables = items(container, "env").map(|variable| [text(variable, "/name"), text(variable, "/value")]);
         let plain = variables.filter(|[name, value]| !looks_secret(&of_variable(name), value));
-        plain.flatten().chain([text(container, "/image")]).for_each(|word| sum.update(format!("{word}\0")));
+        let mounts =
+            items(container, "volumeMounts").flat_map(|mount| [text(mount, "/name"), text(mount, "/mountPath")]);
+        plain
+            .flatten()
+            .chain(mounts)
+            .chain([text(container, "/image")])
+            .for_each(|word| sum.update(format!("{word}\0")));
+        for word in items(container, "command").chain(items(container, "args")).filter_map(Value::as_str) {
+            sum.update(format!("{}\0", scrub(word)));
+        }
     }
     format!("{:.16x}", sum.finalize())
 }

@@ -163,6 +163,9 @@ fn a_protocol_that_brokers_run_with_refuses_every_way_back() {
         let line = format!("{line} --accept version-order,unstaged");
         assert_eq!(lab.ends(&mut world, &line, 1, &["runs with `inter.broker.protocol.version` 3.9"]).writes, 0);
     }
-    start.kafka.as_mut().unwrap().started_with = "";
-    lab.ends(&mut start, "-f noted.yaml", 1, &["does not support a return to 3.4", "--accept version-order"]);
+    let kafka = start.kafka.as_mut().unwrap();
+    (kafka.started_with, kafka.closed) = ("", Some("orders-kafka-1"));
+    let said =
+        ["does not support a return to 3.4", "--accept version-order", "not checked: the protocol of orders-kafka-1,"];
+    lab.ends(&mut start, "-f noted.yaml", 1, &said);
 }

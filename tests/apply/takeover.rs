@@ -78,6 +78,9 @@ fn a_job_asks_kafka_before_each_broker() {
 #[test]
 fn a_server_of_zookeeper_waits_for_the_others() {
     let (lab, mut world) = release();
+    world.forbidden = &["pods/exec"];
+    lab.ends(&mut world, "plan", 1, &["rel-cp-zookeeper-0 stays", "you may not use pods/exec"]);
+    world.forbidden = &[];
     world.kafka.as_mut().unwrap().outside_quorum = Some("rel-cp-zookeeper-2");
     lab.ends(&mut world, "plan", 1, &["rel-cp-zookeeper-2 is not in the quorum", "no progress"]);
     assert!(!world.kafka.unwrap().stopped.iter().any(|pod| pod.starts_with("rel-cp-zookeeper")));
@@ -115,9 +118,17 @@ fn a_broker_that_crashes_does_not_block_the_rollback() {
 
 #[test]
 fn a_release_that_has_changed_since_the_plan_stops_it() {
-    let (lab, mut world) = release();
-    world.edit(BROKERS, |set| set["spec"]["template"]["spec"]["containers"][1]["env"][4]["value"] = "-Xmx4G".into());
-    assert_eq!(lab.ends(&mut world, "plan", 1, &["rel-cp-kafka has changed since the plan has read it"]).writes, 0);
+    let (lab, start) = release();
+    let changes: [fn(&mut Value); 3] = [
+        |broker| broker["env"][4]["value"] = "-Xmx4G".into(),
+        |broker| broker["volumeMounts"][0]["mountPath"] = "/other".into(),
+        |broker| broker["command"] = json!(["sh", "-c", "export KAFKA_BROKER_ID=7"]),
+    ];
+    for change in changes {
+        let mut world = start.clone();
+        world.edit(BROKERS, |set| change(&mut set["spec"]["template"]["spec"]["containers"][1]));
+        assert_eq!(lab.ends(&mut world, "plan", 1, &["rel-cp-kafka has changed since the plan has read it"]).writes, 0);
+    }
 }
 
 #[test]

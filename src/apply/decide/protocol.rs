@@ -6,7 +6,7 @@
 //! | no more than the manifests have | nothing |
 //! | more than the version in the manifests knows | a refusal, because they have written what it cannot read |
 //! | more than the manifests set | the risk `version-order` |
-//! | nothing, because none runs or the user may not ask | not checked; `cpgen diff` has judged the live ConfigMap |
+//! | nothing, because none runs, one does not answer or the user may not ask | not checked for these; `cpgen diff` has judged the live ConfigMap |
 
 use kafka_verdict::properties::read;
 use kafka_verdict::property::Version;
@@ -23,7 +23,7 @@ use crate::manifest::json::text;
 use crate::manifest::{Object, ObjectRef};
 use crate::model::part::version::{PlatformVersion, minor};
 use crate::model::resolved::of_kafka;
-use crate::observe::{Fact, Spoken, pod};
+use crate::observe::{Spoken, pod};
 use crate::plan::{LAST_FORMAT, MESSAGE_FORMAT, PROTOCOL};
 
 /// A StatefulSet whose brokers restart with less than their running version could have.
@@ -61,21 +61,23 @@ pub fn lowerings(wanted: &[Object], restarted: &[ObjectRef], snapshot: &Snapshot
 }
 
 impl Lowering {
-    pub fn judge(&self, brokers: &Fact<Vec<Spoken>>, findings: &mut Findings) -> Result<()> {
-        let brokers = match brokers {
-            Fact::Known(brokers) => brokers,
-            Fact::Unknown(reason) => {
-                findings.notes.push(format!("not checked: the protocol of the running brokers, because {reason}"));
-                return Ok(());
+    pub fn judge(&self, brokers: &[Spoken], findings: &mut Findings) -> Result<()> {
+        let silent =
+            Vec::from_iter(brokers.iter().filter_map(|broker| Some((&broker.pod, broker.properties.reason()?))));
+        findings.notes.extend(match silent[..] {
+            [] => brokers.is_empty().then(|| "not checked: the protocol of the brokers, because none runs".to_owned()),
+            [(pod, reason)] => Some(format!("not checked: the protocol of {pod}, because {reason}")),
+            [(pod, reason), ref others @ ..] => {
+                Some(format!("not checked: the protocol of {pod} and {} more, because {reason}", others.len()))
             }
-        };
+        });
         for (index, property) in [PROTOCOL, MESSAGE_FORMAT].into_iter().enumerate() {
             let level = |broker: &Spoken| {
                 let version = minor(&broker.version).map(|_| PlatformVersion(broker.version.clone()));
                 // Without a version in its tag, only what a broker sets is known.
-                levels(version.as_ref().unwrap_or(&self.version), &broker.properties)[index]
+                Some(levels(version.as_ref().unwrap_or(&self.version), broker.properties.known()?)[index])
             };
-            let highest = brokers.iter().map(|broker| (level(broker), &broker.pod)).max();
+            let highest = brokers.iter().filter_map(|broker| Some((level(broker)?, &broker.pod))).max();
             let Some((running, pod)) = highest.filter(|(running, _)| *running > self.levels[index]) else { continue };
             if running > of_kafka(&self.version) {
                 return Err(Error::Stopped(format!(

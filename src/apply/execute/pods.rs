@@ -222,7 +222,13 @@ pub fn replace(waiter: &Waiter, name: &ObjectRef, check: Option<&BeforePod>, may
         if let Some(next) = next.filter(|next| matches!(check, Some(BeforePod::Ensemble)) && has(next, "Ready")) {
             match observe::ensemble_obstacle(cluster.kubectl, &cluster.namespace, next, &pods_of(&set, &pods)) {
                 Fact::Known(obstacle) => why = obstacle.unwrap_or_default(),
-                Fact::Unknown(reason) => console.say(format!("not checked: the quorum of ZooKeeper, because {reason}")),
+                Fact::Unknown(reason) => {
+                    return Err(Error::Stopped(format!(
+                        "{} stays, because the quorum of ZooKeeper is unknown: {reason}; get that right, and {}",
+                        pod::name(next),
+                        session.options.repeat()
+                    )));
+                }
             }
         }
         console.show(&short(name), &rollout, &why);

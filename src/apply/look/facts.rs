@@ -24,7 +24,7 @@ pub struct Facts {
     /// The PVCs of the pods that stop. `None` if the user may not read them.
     pub claims: Option<Vec<Value>>,
     pub metadata_level: Option<MetadataLevel>,
-    pub spoken: Option<Fact<Vec<Spoken>>>,
+    pub spoken: Option<Vec<Spoken>>,
     pub partitions: Option<Fact<Partitions>>,
 }
 

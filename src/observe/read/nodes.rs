@@ -148,24 +148,19 @@ pub(crate) struct Spoken {
     /// The tag of its image.
     pub version: String,
     /// The lines of its properties that set a version.
-    pub properties: String,
+    pub properties: Fact<String>,
 }
 
 /// Asks each running broker. Its ConfigMap may have changed since it started.
-pub(crate) fn spoken(kubectl: &dyn Kubectl, namespace: &str, pods: &[Value]) -> Fact<Vec<Spoken>> {
+pub(crate) fn spoken(kubectl: &dyn Kubectl, namespace: &str, pods: &[Value]) -> Vec<Spoken> {
     const SCRIPT: &str =
         "while read -r line; do [[ $line != *.version=* ]] || echo \"$line\"; done </tmp/server.properties";
     let is_asked = |pod: &&Value| pod::uses_zookeeper(pod) && pod::is_running(pod);
-    let answers = at_once(&Vec::from_iter(pods.iter().filter(is_asked)), |broker| {
+    at_once(&Vec::from_iter(pods.iter().filter(is_asked)), |broker| {
         let (pod, container, timeout) =
             (pod::name(broker), pod::main(broker)["name"].as_str(), Duration::from_secs(20));
-        let properties = kubectl.exec(&Exec { namespace, pod, container, script: SCRIPT, arguments: &[], timeout })?;
-        Ok(Spoken { pod: pod.to_owned(), version: pod::version(broker).to_owned(), properties })
-    });
-    let (known, failed): (Vec<crate::cluster::Result<Spoken>>, Vec<_>) = answers.into_iter().partition(Result::is_ok);
-    match failed.into_iter().find_map(Result::err) {
-        _ if !known.is_empty() => Fact::Known(known.into_iter().flatten().collect()),
-        Some(error) => Fact::Unknown(super::why(&error)),
-        None => Fact::Unknown("no broker runs".to_owned()),
-    }
+        let answer = kubectl.exec(&Exec { namespace, pod, container, script: SCRIPT, arguments: &[], timeout });
+        let properties = answer.map_or_else(|error| Fact::Unknown(super::why(&error)), Fact::Known);
+        Spoken { pod: pod.to_owned(), version: pod::version(broker).to_owned(), properties }
+    })
 }

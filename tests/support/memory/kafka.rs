@@ -25,6 +25,8 @@ pub struct Kafka {
     pub outside_quorum: Option<&'static str>,
     /// The properties with which the running brokers have been started.
     pub started_with: &'static str,
+    /// No command starts in this pod.
+    pub closed: Option<&'static str>,
 }
 
 #[derive(Clone, Copy, PartialEq)]

@@ -379,7 +379,9 @@ impl Kubectl for Memory {
 
     fn exec(&self, request: &Exec) -> Result<String> {
         self.read("pods/exec", |state| {
-            state.world.survey(request.arguments).ok_or(Error::new(ErrorKind::Unavailable, "no process runs here"))
+            let is_open = state.world.kafka.as_ref().is_some_and(|kafka| kafka.closed != Some(request.pod));
+            let answer = state.world.survey(request.arguments).filter(|_| is_open);
+            answer.ok_or(Error::new(ErrorKind::Unavailable, "no process runs here"))
         })
     }
 

@@ -63,7 +63,8 @@ pub fn add_agent(context: &Context, pool: &Pool, instance: &mut Instance) {
     jar.file("jolokia-jvm-cpgen.jar", "mbeans/cpgen.jar");
     let mut map = instance.config_map("configmap-agent.yaml", VOLUME, jar);
     map.file = map.file.replace("configmap-agent", "configmap-mbeans");
-    let source = json!({ "configMap": { "name": map.name } });
+    // An upgrade prunes the ConfigMap while pods of the old revision may still have to start again.
+    let source = json!({ "configMap": { "name": map.name, "optional": true } });
     instance.storage.mount(VOLUME, "/usr/share/java/cp-base-java-micro", false, source);
     instance.objects.push(map);
 }
