@@ -29,6 +29,8 @@ public class Registry {
     private static boolean hasLeader = false;
 
     public static void main(String[] args) throws Exception {
+        // As in Jetty. Otherwise each answer waits 40 ms for an ACK.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(KeyStore.getInstance(new File(args[1]), args[2].toCharArray()), args[2].toCharArray());
         SSLContext context = SSLContext.getInstance("TLS");

@@ -1,6 +1,7 @@
 //! The Java program makes topics, users, connectors, schemas and queries of real servers what its state says, and measures
 //! consumer groups as Kafka's own tools do.
 
+mod company;
 mod debezium;
 mod histories;
 mod lifecycle;
@@ -24,6 +25,7 @@ use serde_json::{Value, json};
 
 use crate::real::build::Line;
 use crate::support::binary::{Folder, finish, project};
+use company::a_tenfold_company_fits_into_its_pods;
 use debezium::debezium_streams_rows_of_postgresql;
 use histories::random_histories_end_in_the_last_values;
 use lifecycle::the_second_day_does_no_harm;
@@ -53,6 +55,7 @@ trials![
     consumer_groups_of_kafka_3_9_are_measured,
     thousands_of_topics_take_few_requests,
     thousands_of_consumer_groups_fit_into_the_heap,
+    a_tenfold_company_fits_into_its_pods,
     debezium_streams_rows_of_postgresql,
     printed_clients_log_in_and_bad_tokens_do_not,
 ];

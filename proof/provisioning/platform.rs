@@ -41,9 +41,26 @@ impl Platform {
 
     /// The same with this many log directories for each broker, and more properties.
     pub fn start_with(line: Line, brokers: u32, log_dirs: u32, properties: &'static str) -> Platform {
+        let mut platform = Platform::new(line, brokers, log_dirs, properties);
+        platform.start_brokers();
+        platform
+    }
+
+    /// Gives each broker a process of its own, with room for 15,000 partitions.
+    pub fn start_apart(line: Line, brokers: u32) -> Platform {
+        let mut platform = Platform::new(line, brokers, 1, "broker.session.timeout.ms=300000\n");
+        for id in 1..=brokers {
+            let mut node = platform.source("Nodes.java");
+            platform.add(node.env("_JAVA_OPTIONS", "-Xmx1500m").arg(platform.write_node(id)));
+        }
+        (1..=brokers).for_each(|id| platform.wait_for(9000 + u16::try_from(id).expect("a few brokers")));
+        platform
+    }
+
+    fn new(line: Line, brokers: u32, log_dirs: u32, properties: &'static str) -> Platform {
         let address = own_address();
         let disks = Folder(format!("/dev/shm/cpgen-{}-{address}", std::process::id()).into());
-        let mut platform = Platform {
+        let platform = Platform {
             line,
             address,
             folder: Folder::new(),
@@ -53,7 +70,6 @@ impl Platform {
             properties,
             processes: Vec::new(),
         };
-        platform.start_brokers();
         let address = &platform.address;
         let client =
             format!("bootstrap.servers={address}:9001\n{SASL}\nsasl.mechanism=PLAIN\nsasl.jaas.config={PLAIN};\n");
@@ -69,19 +85,18 @@ impl Platform {
     /// Starts the brokers in one process, the first one.
     pub fn start_brokers(&mut self) {
         let mut nodes = self.source("Nodes.java");
-        for id in 1..=self.brokers {
-            let name = format!("{id}.properties");
-            // Any of several log directories may then fail.
-            let metadata = if self.log_dirs > 1 {
-                format!("metadata.log.dir={}-metadata\n", self.disk(id))
-            } else {
-                String::new()
-            };
-            self.folder.write(&name, self.node(id) + &metadata + self.properties);
-            nodes.arg(self.path(&name));
-        }
-        self.add(&mut nodes);
+        self.add(nodes.args((1..=self.brokers).map(|id| self.write_node(id))));
         self.processes.rotate_right(1);
+    }
+
+    /// Writes the properties of a node, and returns their path.
+    fn write_node(&self, id: u32) -> String {
+        let name = format!("{id}.properties");
+        // Any of several log directories may then fail.
+        let metadata =
+            if self.log_dirs > 1 { format!("metadata.log.dir={}-metadata\n", self.disk(id)) } else { String::new() };
+        self.folder.write(&name, self.node(id) + &metadata + self.properties);
+        self.path(&name)
     }
 
     /// Stops all brokers without a word.

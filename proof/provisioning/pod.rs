@@ -3,6 +3,8 @@
 use std::fs::File;
 use std::process::{Child, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
+use std::thread::sleep;
+use std::time::Duration;
 
 use serde_json::{Value, json};
 
@@ -47,6 +49,12 @@ impl<'p> Manifests<'p> {
         self.pod(&self.objects.get("Deployment", "orders-provisioning-watcher")["spec"])
     }
 
+    /// Returns all watchers of a platform with many users.
+    pub fn watchers(&self) -> impl Iterator<Item = Pod<'p>> {
+        let is_watcher = |one: &&Value| one["metadata"]["labels"]["app.kubernetes.io/component"] == "watcher";
+        self.objects.of_kind("Deployment").filter(is_watcher).map(|watcher| self.pod(&watcher["spec"]))
+    }
+
     fn of_team(&self, kind: &'static str, team: &str) -> &Value {
         let is_own = |one: &&Value| one["metadata"]["labels"]["cpgen.dev/team"].as_str().unwrap_or_default() == team;
         self.objects.of_kind(kind).find(is_own).expect("it is rendered")
@@ -55,7 +63,8 @@ impl<'p> Manifests<'p> {
     fn pod(&self, workload: &Value) -> Pod<'p> {
         static PODS: AtomicU32 = AtomicU32::new(0);
         let folder = format!("pod-{}", PODS.fetch_add(1, Ordering::Relaxed));
-        let pod = Pod { platform: self.platform, spec: workload["template"]["spec"].clone(), folder, process: None };
+        let spec = workload["template"]["spec"].clone();
+        let pod = Pod { platform: self.platform, spec, folder, java_options: None, process: None };
         pod.mount(self);
         pod
     }
@@ -66,6 +75,7 @@ pub struct Pod<'p> {
     platform: &'p Platform,
     spec: Value,
     folder: String,
+    java_options: Option<String>,
     process: Option<Child>,
 }
 
@@ -93,6 +103,43 @@ impl Pod<'_> {
         self
     }
 
+    /// Gives the program its rendered heap, and the collector and compiler that it has in Kafka's image.
+    pub fn sized(mut self) -> Self {
+        let heap = named(&self.spec["containers"][0]["env"], "CPGEN_HEAP_OPTS")["value"].as_str().expect("a heap");
+        let options = "-XX:-UseSerialGC -XX:+UseG1GC -XX:TieredStopAtLevel=4 -XX:+ExitOnOutOfMemoryError";
+        self.java_options = Some(format!("{heap} {options}"));
+        self
+    }
+
+    /// Returns the most MiB that the program has used, which must be below its limit. `None` if it has ended.
+    pub fn peak(&self) -> Option<u64> {
+        let status = std::fs::read_to_string(format!("/proc/{}/status", self.process.as_ref()?.id())).ok()?;
+        let kibibytes = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB"))?;
+        let peak = kibibytes.trim().parse::<u64>().expect("a number") >> 10;
+        let limit = self.spec["containers"][0]["resources"]["limits"]["memory"].as_str().expect("a limit");
+        assert!(peak < limit.trim_end_matches("Mi").parse().expect("MiB"), "{peak} MiB of {limit}");
+        Some(peak)
+    }
+
+    /// Returns the highest peak of running Jobs. Each must succeed, with these texts in its log.
+    pub fn peak_until_end(jobs: Vec<Self>, texts: &[&str]) -> u64 {
+        let mut most = 0;
+        while let Some(peak) = jobs.iter().filter_map(Pod::peak).max() {
+            most = most.max(peak);
+            sleep(Duration::from_millis(100));
+        }
+        jobs.into_iter().for_each(|job| drop(job.ends(0, texts)));
+        most
+    }
+
+    /// Lets a watcher inspect Kafka, as `cpgen apply` does, and returns what it has found.
+    pub fn findings(&self) -> Value {
+        let (folder, request) = (&self.platform.folder, format!("{}/cpgen-inspect-now", self.folder));
+        folder.write(&request, "");
+        until("an inspection", || !folder.has(&request));
+        folder.read(&format!("{}/cpgen-findings.json", self.folder)).parse().expect("JSON")
+    }
+
     pub fn start(mut self) -> Self {
         if self.process.is_some() {
             return self;
@@ -105,6 +152,7 @@ impl Pod<'_> {
         for name in ["CPGEN_REVISION", "CPGEN_STORES"] {
             java.envs(named(&container["env"], name)["value"].as_str().map(|value| (name, value)));
         }
+        java.envs(self.java_options.as_ref().map(|options| ("_JAVA_OPTIONS", options)));
         let log = File::create(format!("{own}/log")).expect("the log is created");
         java.stdin(Stdio::null()).stderr(log.try_clone().expect("a file")).stdout(log);
         self.process = Some(java.spawn().expect("java starts"));

@@ -68,4 +68,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: f0f87a05c5d8fde47109f91cc83f6629
+  checksum: "3ca5ffc504f761bfd225c87267ee1214"

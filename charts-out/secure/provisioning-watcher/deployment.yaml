@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: f0f87a05c5d8fde47109f91cc83f6629
+        cpgen.dev/config-checksum: "3ca5ffc504f761bfd225c87267ee1214"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

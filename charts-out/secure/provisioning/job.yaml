@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-3b4ad517b4
+  name: orders-provisioning-6367552e0f
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: b546a48144fcf2d0a594ca33e1f6dab6
+        cpgen.dev/config-checksum: ab28c8d9fdace04b03048633f7cf5d26
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "950ee5cf1008cd0a44e75f724260a1e1"
+        cpgen.dev/config-checksum: "3a0b477d32c0e75d2abb1aa39805edd0"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-b08e789241
+  name: tweets-provisioning-008729f1e0
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "1c95afcecf0c5c139f9d1723f45cf64e"
+        cpgen.dev/config-checksum: "6a48b963457cdd701ca4634fc464c8e4"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

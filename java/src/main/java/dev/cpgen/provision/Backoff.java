@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 final class Backoff {
     private static final long LONGEST_MILLIS = 10_000;
 
-    private final long deadline;
+    private long deadline;
     private long millis = 500;
     private String said = "";
 
@@ -17,6 +17,11 @@ final class Backoff {
 
     boolean isLate() {
         return System.nanoTime() - deadline > 0;
+    }
+
+    /** Moves the deadline by a time in which the run could not look at what it waits for. */
+    void postpone(long nanos) {
+        deadline += nanos;
     }
 
     void pause() throws InterruptedException {

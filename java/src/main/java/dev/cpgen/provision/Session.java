@@ -33,7 +33,7 @@ final class Session implements AutoCloseable {
     private final Log log;
     private final Journal journal;
 
-    private Session(Admin admin, Properties client, Mode mode, Log log) {
+    Session(Admin admin, Properties client, Mode mode, Log log) {
         this.admin = admin;
         this.client = client;
         this.mode = mode;
@@ -96,10 +96,14 @@ final class Session implements AutoCloseable {
         return run;
     }
 
-    /** Runs a round under the lock. Returns true if the run has ended. */
+    /** Runs a round under the lock. The turns of other runs are no part of its wait. Returns true if the run has ended. */
     boolean round(Run run, Snapshot snapshot, Backoff backoff) throws Exception {
+        long queued = System.nanoTime();
         try {
-            return locked(() -> run.round(snapshot, backoff.isLate()));
+            return locked(() -> {
+                backoff.postpone(System.nanoTime() - queued);
+                return run.round(snapshot, backoff.isLate());
+            });
         } catch (Aborted aborted) {
             backoff.waitsFor(aborted.getMessage());
             return false;

@@ -9,26 +9,30 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Compares passwords. Kafka does not return them, and the record must not reveal them. */
 final class Logins {
     /** The default of `kafka-configs`. */
     static final int ITERATIONS = 4096;
+
+    private static final long POLL_MILLIS = 5;
 
     private final Properties client;
     private final Map<String, String> listeners;
@@ -67,11 +71,11 @@ final class Logins {
     }
 
     /**
-     * Tries a password. A listener without SCRAM refuses every one. A consumer asks the first broker that answers, while an
-     * admin client wants the addresses for clients outside the cluster. If the password cannot be tried, `untried` gets the reason,
-     * and decides.
+     * Tries a password. A listener without SCRAM refuses every one. If the password cannot be tried, `untried` gets the
+     * reason, and decides.
      */
-    boolean works(User.Scram scram, String password, Predicate<String> untried) throws IOException {
+    boolean works(User.Scram scram, String password, Predicate<String> untried)
+            throws IOException, InterruptedException {
         String file = listeners.get(scram.mechanism);
         Properties own = new Properties();
         own.putAll(file == null ? client : Client.read(Path.of(file)));
@@ -83,15 +87,40 @@ final class Logins {
                 SaslConfigs.SASL_JAAS_CONFIG,
                 "org.apache.kafka.common.security.scram.ScramLoginModule required username=" + quoted(scram.name)
                         + " password=" + quoted(password) + ";");
-        ByteArrayDeserializer bytes = new ByteArrayDeserializer();
-        try (Consumer<byte[], byte[]> user = new KafkaConsumer<>(own, bytes, bytes)) {
-            user.listTopics();
+        try {
+            logIn(own);
             return true;
         } catch (SslAuthenticationException error) {
             return untried.test("the TLS handshake with the listener of the users fails");
         } catch (AuthenticationException error) {
             return false;
         }
+    }
+
+    /**
+     * Returns when the first broker has accepted the login. The answer itself may never come, because it needs the address that the
+     * listener advertises to clients outside. A consumer needs none, but it can only ask for all topics, which costs a broker
+     * much CPU, or for one, which logs a denial.
+     */
+    private static void logIn(Properties properties) throws InterruptedException {
+        Admin user = Admin.create(properties);
+        try {
+            KafkaFuture<String> answer = user.describeCluster().clusterId();
+            while (!answer.isDone() && !hasLoggedIn(user)) Thread.sleep(POLL_MILLIS);
+            if (!hasLoggedIn(user)) answer.get();
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof KafkaException
+                    ? (KafkaException) failure.getCause()
+                    : new KafkaException(failure);
+        } finally {
+            user.close(Duration.ZERO);
+        }
+    }
+
+    private static boolean hasLoggedIn(Admin user) {
+        return user.metrics().values().stream()
+                .anyMatch(metric -> metric.metricName().name().equals("successful-authentication-total")
+                        && ((Number) metric.metricValue()).doubleValue() > 0);
     }
 
     private static String quoted(String text) {

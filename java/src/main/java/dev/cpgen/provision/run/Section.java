@@ -69,7 +69,8 @@ final class Section {
         boolean mayDelete = !absent.isEmpty()
                 || (isOwned && (isSweep || dropped.values().stream().anyMatch(entry -> entry.owned)));
         boolean isIdle = open.isEmpty() && (mode == Mode.WATCH || finished.contains(UNKNOWN));
-        if (!mayDelete && (!isOwned || isIdle)) return true;
+        // An inspection says nothing of unlisted names, and to list them takes as long as the rest of it.
+        if (!mayDelete && (!isOwned || isIdle || mode == Mode.INSPECT)) return true;
         Set<String> existing;
         try {
             existing = kind.existing();
