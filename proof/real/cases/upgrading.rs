@@ -26,13 +26,19 @@ pub const CASES: &[Case] = &[
         name: "upgrading::cpgen_e6a9441",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
-        run: |stand| from_release(stand, RELEASE),
+        run: |stand| from_release(stand, RELEASE, true),
     },
     Case {
         name: "upgrading::cpgen_9df425b4",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
-        run: |stand| from_release(stand, "tests/releases/9df425b4"),
+        run: |stand| from_release(stand, "tests/releases/9df425b4", true),
+    },
+    Case {
+        name: "upgrading::cpgen_6764a5bd",
+        shape: Shape::Real(Shared::Nothing),
+        when: When::LongNewest,
+        run: |stand| from_release(stand, "tests/releases/6764a5bd", false),
     },
 ];
 
@@ -74,7 +80,7 @@ const ADMIN: &str = r#"org.apache.kafka.common.security.plain.PlainLoginModule r
 const SHOP: &str = r#"org.apache.kafka.common.security.scram.ScramLoginModule required username="shop" password="s""#;
 
 /// Plain kubectl applies today's manifests over those of a release, under writes.
-fn from_release(stand: &mut Stand, release: &str) -> Result<String> {
+fn from_release(stand: &mut Stand, release: &str, restarts_brokers: bool) -> Result<String> {
     stand.clear()?;
     let platform =
         Platform::of_values(Path::new(&project(&format!("{release}/values/kraft.yaml"))), "orders", "released");
@@ -110,9 +116,9 @@ fn from_release(stand: &mut Stand, release: &str) -> Result<String> {
     settle(cluster, &platform)?;
     let (seconds, late) = (timeline.seconds(), producer.stop()?);
     ensure!(late.failed == 0 && !late.values.is_empty(), "{} records failed: {}", late.failed, late.reason);
-    for component in ["kraft", "kafka"] {
+    for (component, restarts) in [("kraft", true), ("kafka", restarts_brokers)] {
         let most = timeline.most_down(|pod| pod.starts_with(&format!("{}-{component}-", platform.name)));
-        ensure!(most == 1, "{most} pods of {component} were down at once");
+        ensure!(most == usize::from(restarts), "{most} pods of {component} were down at once");
     }
     ensure!(faltered(&timeline).is_empty(), "not Ready before their turn: {:?}", faltered(&timeline));
     let failed_hooks = cluster.ask(&[
@@ -152,12 +158,15 @@ fn outlive_config_maps(cluster: &Cluster, platform: &Platform) -> Result<String>
     for pod in &nodes {
         let exec =
             |command: &[&str]| cluster.ask(&[&["exec", "-n", &platform.namespace, name(pod), "--"], command].concat());
+        let set = name(pod).rsplit_once('-').context("no ordinal")?.0;
         wait("the new files in an old pod", Duration::from_secs(180), || {
-            ensure!(
-                exec(&["cat", "/etc/cpgen/config/functions.sh"])?.contains("shared-scripts"),
-                "{} has the old ones",
-                name(pod)
-            );
+            for (volume, file) in [("config", "functions.sh"), ("live", "stop.sh")] {
+                let map =
+                    cluster.api.get(&format!("/api/v1/namespaces/{}/configmaps/{set}-{volume}", platform.namespace))?;
+                let new = map["data"][file].as_str().with_context(|| format!("{set}-{volume} has no {file}"))?;
+                let mounted = exec(&["cat", &format!("/etc/cpgen/{volume}/{file}")])?;
+                ensure!(mounted.trim() == new.trim(), "{} has the old {file}", name(pod));
+            }
             Ok(())
         })?;
         if let Some(probe) = pod["spec"]["containers"][0]["readinessProbe"]["exec"]["command"].as_array() {
