@@ -2096,8 +2096,9 @@ provisioning:
   repair: false
   # Bytes per second that each broker may copy at most while replicas move.
   moveThrottle: 50Mi
-  # Kubernetes ends a Job after so many seconds, also one whose pod cannot start. Raise it before a change of
-  # `replicas` that copies for longer.
+  # Kubernetes ends a Job after so many seconds, also one whose pod cannot start. `cpgen apply` and the GitOps
+  # runner start it again if it was making progress. With other tools, raise this before a change of `replicas`
+  # that copies for longer.
   deadlineSeconds: 7200
   # A run that would delete more than this deletes nothing, and fails.
   maxDeletions: 5

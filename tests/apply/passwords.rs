@@ -45,7 +45,7 @@ fn only_the_secrets_that_a_rollback_needs_are_stored() {
 #[test]
 fn neither_the_runner_nor_a_plan_gets_an_unused_secret() {
     let mut with_runner = values("unused-1", "needed-1");
-    with_runner["gitops"] = json!({ "runner": { "tool": "argocd", "image": "example.com/cpgen:0.3.0-runner" } });
+    with_runner["gitops"] = json!({ "runner": { "tool": "argocd", "image": super::syncing::IMAGE } });
     let lab = Lab::new(&[
         ("runner", with_runner),
         ("old", values("unused-1", "needed-1")),

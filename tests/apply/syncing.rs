@@ -8,7 +8,7 @@ use crate::support::memory::{End, Manager, Outcome, World, label, text};
 use crate::support::platform::merged;
 
 pub const TOOLS: [&str; 2] = ["argocd", "flux"];
-pub const IMAGE: &str = "registry.example.com/cpgen:0.3.0-runner";
+pub const IMAGE: &str = concat!("registry.example.com/cpgen:", env!("CARGO_PKG_VERSION"), "-runner");
 pub const SIGNAL: &str = "job.batch/orders-runner-plan";
 pub const TRACKING: &str = "argocd.argoproj.io/tracking-id";
 

@@ -88,7 +88,7 @@ fn a_mask_is_named_and_neither_applied_nor_planned() {
     let masked = "kafka: { env: { A: (withheld), B: 'mongodb://app:(redacted)@db' } }\n";
     let run = render(masked, &[], &[]);
     assert_eq!((run.code, found(&run)), (0, vec!["masked-value values.yaml:4".to_owned(); 2]));
-    let runner = "gitops: { runner: { tool: flux, image: 'example.com/cpgen:0.3.0-runner' } }";
+    let runner = "gitops: { runner: { tool: flux, image: 'example.com/cpgen:runner' } }";
     let folder = Folder::with(&[("old.yaml", BASE), ("new.yaml", &format!("{BASE}{masked}")), ("runner.yaml", runner)]);
     for line in ["apply --yes -f new.yaml", "plan change old.yaml new.yaml", "render -f new.yaml -f runner.yaml"] {
         let mut command = folder.command(&Vec::from_iter(line.split(' ')));
