@@ -32,12 +32,13 @@ pub use secrets::{ClientLibrary, Secrets, ShowClient};
 pub use status::{Status, StatusFormat};
 
 use crate::emit::report::ReportFormat;
+use overview::Overview;
 
 pub use crate::moved::in_cli::*;
 
 /// Render checked Kubernetes manifests for Confluent Platform, and operate the running platforms.
 #[derive(Debug, Parser)]
-#[command(name = "cpgen", version, max_term_width = 100, help_template = overview::template(), after_help = EXIT_CODES)]
+#[command(name = "cpgen", version, max_term_width = 100, with_overview(), after_help = EXIT_CODES)]
 pub struct Cli {
     /// When to colour messages.
     #[arg(long, global = true, value_enum, default_value_t = Colour::Auto, value_name = "WHEN", display_order = 1000)]

@@ -1,6 +1,6 @@
 //! The page of `cpgen --help`. clap lists all commands under one heading, so this module writes the list.
 
-use clap::Subcommand;
+use clap::Command;
 use clap::builder::styling::Styles;
 
 const GROUPS: [(&str, &[&str]); 4] = [
@@ -17,11 +17,22 @@ const EXAMPLES: &str = "
 
 `cpgen COMMAND --help` shows the flags and examples of a command.";
 
+/// A method for `#[command]`, which calls it when the commands are there.
+pub(super) trait Overview {
+    fn with_overview(self) -> Self;
+}
+
+impl Overview for Command {
+    fn with_overview(self) -> Command {
+        let page = template(&self);
+        self.help_template(page)
+    }
+}
+
 /// Returns clap's template for the page.
-pub(super) fn template() -> String {
+fn template(all: &Command) -> String {
     let styles = Styles::default();
     let (header, literal) = (styles.get_header(), styles.get_literal());
-    let all = super::Command::augment_subcommands(clap::Command::new("cpgen"));
     let mut page = "{about}\n\n{usage-heading} {usage}\n".to_owned();
     for (title, names) in GROUPS {
         page += &format!("\n{header}{title}:{header:#}\n");

@@ -69,9 +69,8 @@ impl<'t> Search<'t> {
     fn visit(&mut self, name: &'t str, tree: &'t Tree) {
         match &tree.node {
             Node::Null => {}
-            Node::Scalar { .. } if self.skips_defaults && tree.place.is_default() => {}
             Node::Scalar { text, .. } => {
-                if self.is_secret(name, text) {
+                if !self.is_skipped(tree) && self.is_secret(name, text) {
                     let word = |step: &Step| match step {
                         Step::Key(key) => (*key).to_owned(),
                         Step::Index(index) => index.to_string(),
@@ -89,13 +88,25 @@ impl<'t> Search<'t> {
             }
             Node::Map(map) => {
                 // A variable is `KEY: { value: ... }` in values, and `{ name: KEY, value: ... }` in a pod.
-                let variable = tree.get(&["name"]).and_then(scalar).unwrap_or(name);
+                let variable = || tree.get(&["name"]).and_then(scalar).unwrap_or(name);
                 for (key, entry) in map {
+                    if self.is_skipped(&entry.value) {
+                        continue;
+                    }
                     let is_name = self.names_a_secret(name, key, tree);
-                    let name = if key == "value" { variable } else { key };
+                    let name = if key == "value" { variable() } else { key };
                     self.below(Step::Key(key), if is_name { "" } else { name }, &entry.value);
                 }
             }
+        }
+    }
+
+    /// True for most of the values: what is unset, and the scalars that no file has set.
+    fn is_skipped(&self, tree: &Tree) -> bool {
+        match tree.node {
+            Node::Null => true,
+            Node::Scalar { .. } => self.skips_defaults && tree.place.is_default(),
+            Node::List(_) | Node::Map(_) => false,
         }
     }
 
@@ -107,9 +118,9 @@ impl<'t> Search<'t> {
 
     /// True if `key` in the map `parent` has the name of a Secret, and not its content.
     fn names_a_secret(&self, parent: &str, key: &str, map: &Tree) -> bool {
-        let is_reference = !self.is_below(&["extra"]) || map.get(&["key"]).is_some();
+        let is_reference = || !self.is_below(&["extra"]) || map.get(&["key"]).is_some();
         match key {
-            "secret" => is_reference && parent != "config" && parent != "env",
+            "secret" => is_reference() && parent != "config" && parent != "env",
             "clientSecret" => parent == "tls",
             // `nginx.ingress.kubernetes.io/auth-secret`
             _ => key.contains('/') && key.ends_with("secret") && !key.ends_with("client-secret"),

@@ -47,7 +47,7 @@ fn judge(rows: impl Iterator<Item = &'static Row>, settings: &Settings) -> Vec<W
 /// Like [`judge`], for settings that inherit much: a finding must be about one of their own.
 fn judge_own(rows: impl Iterator<Item = &'static Row>, settings: &Settings) -> Vec<Wrong> {
     let has_any = settings.own.keys().any(|name| name.starts_with(settings.prefix));
-    let rows = rows.take_while(|_| has_any).filter(|one| one.names.iter().take(2).any(|name| settings.is_own(name)));
+    let rows = rows.take_while(|_| has_any).filter(|one| one.names().iter().take(2).any(|name| settings.is_own(name)));
     let mut found = judge(rows, settings);
     found.retain(|(name, _)| settings.own.contains_key(name));
     found
@@ -123,7 +123,7 @@ fn rows_of(connector: &Connector) -> impl Iterator<Item = &'static Row> {
 
 /// Returns the properties that the tables know for a connector.
 pub fn names_of(connector: &Connector) -> impl Iterator<Item = &'static str> {
-    rows_of(connector).flat_map(|row| row.names.iter().copied())
+    rows_of(connector).flat_map(|row| row.names().iter().copied())
 }
 
 /// A connector inherits its converters and the settings of its clients from its worker.

@@ -1,5 +1,7 @@
 //! The rows of the tables in `data/combinations/`. `docs/contributing/kafka-rule.md` describes their form.
 
+use std::sync::OnceLock;
+
 use super::condition::Condition;
 use super::settings::{Lookup, Settings};
 use crate::property::Mistake;
@@ -18,8 +20,14 @@ pub struct Table(Vec<(&'static str, Vec<Row>)>);
 
 pub struct Row {
     text: &'static str,
-    /// All properties that it mentions. Each topic asks for them.
-    pub names: Vec<&'static str>,
+    names: OnceLock<Vec<&'static str>>,
+}
+
+impl Row {
+    /// Returns all properties that it mentions. Each topic asks for them, and most rows are never asked.
+    pub fn names(&self) -> &[&'static str] {
+        self.names.get_or_init(|| names(self.text).collect())
+    }
 }
 
 impl Table {
@@ -28,7 +36,7 @@ impl Table {
         for line in text.lines() {
             match (line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')), sections.last_mut()) {
                 (Some(heading), _) => sections.push((heading, Vec::new())),
-                (None, Some((_, rows))) => rows.push(Row { text: line, names: names(line).collect() }),
+                (None, Some((_, rows))) => rows.push(Row { text: line, names: OnceLock::new() }),
                 (None, None) => {}
             }
         }
