@@ -25,13 +25,13 @@ const LEFT_OUT: [&str; 8] = ["topics", "users", "clientQuotas", "groups", "conne
 /// A client-side apply copies the ConfigMap into an annotation of at most 256 KiB, with escapes.
 const MOST_BYTES: usize = 120 << 10;
 
-/// Returns the values as JSON, without the entries of provisioning, which can be many.
-pub(super) fn typed(values: &mut Values) -> Value {
+/// Returns a copy of the values without the entries of provisioning, which can be many.
+pub(super) fn without_entries(values: &mut Values) -> Values {
     let Values { topics, users, connectors, schemas, teams, .. } = values;
     let entries = (take(topics), take(users), take(connectors), take(schemas), take(teams));
-    let typed = json!(values);
+    let copy = values.clone();
     (values.topics, values.users, values.connectors, values.schemas, values.teams) = entries;
-    typed
+    copy
 }
 
 /// Returns what a tree sets in the order and the spelling of its [`typed`] form, so that equal values give the same text.

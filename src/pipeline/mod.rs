@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use kube_verdict::source::{Findings, Source};
 use kube_verdict::verdict::Exceptions;
-use serde_json::Value;
+use serde_json::json;
 
 use crate::check::{Checked, check, check_beside};
 use crate::manifest::{
@@ -23,6 +23,13 @@ use crate::render::{self, Templates};
 use crate::values::{Node, Tree, layer, parse, read};
 pub(crate) use kafka::accepted;
 use staged::StagedSettings;
+
+/// The values before the files that they name are loaded. The manifests carry them.
+struct Written<'t> {
+    tree: &'t Tree,
+    values: Values,
+    staged: StagedSettings,
+}
 
 /// Does the part of a build that depends on no values: it parses the built-in templates and the shared scripts.
 pub(crate) fn prepare() {
@@ -71,13 +78,14 @@ pub(crate) fn build_planned<E: From<Findings>>(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<(Values, Platform, Checked), E> {
-    let (mut typed, mut staged) = (Value::Null, StagedSettings::default());
+    let mut written = None;
     let load = |values: &mut Values, findings: &mut Findings| {
-        (typed, staged) = (carried::typed(values), StagedSettings::of_values(values));
+        written =
+            Some(Written { tree, values: carried::without_entries(values), staged: StagedSettings::of_values(values) });
         load(values, findings)
     };
     let (values, platform) = platform(tree, planned, load, exceptions, findings)?;
-    let objects = objects(&platform, Some((tree, &typed, staged)), templates)?;
+    let objects = objects(&platform, written, templates)?;
     let (checked, found, mistakes) = check_beside(objects, platform.kubernetes_minor, |all| kafka::mistakes(all, tree));
     findings.extend(found);
     let checked = checked.ok_or_else(|| take(findings))?;
@@ -119,19 +127,19 @@ pub(crate) fn manifests(
 
 /// Renders the templates, and applies patches, label, checksums, shared scripts and apply order.
 /// The objects carry `values`, if there are any.
-fn objects(
-    platform: &Platform,
-    values: Option<(&Tree, &Value, StagedSettings)>,
-    templates: &Templates,
-) -> Result<Manifests, Findings> {
-    let (manifests, sections) = rayon::join(
+fn objects(platform: &Platform, written: Option<Written>, templates: &Templates) -> Result<Manifests, Findings> {
+    let carry = |Written { tree, values, staged }| {
+        let typed = json!(values);
+        (carried::sections(tree, &typed), typed, staged)
+    };
+    let (manifests, carried) = rayon::join(
         || Manifests::parse_with_files(render::render_beside_files(platform, templates)?),
-        || values.as_ref().map(|(tree, typed, _)| carried::sections(tree, typed)),
+        || written.map(carry),
     );
     let mut manifests = manifests?;
-    if let Some(((_, typed, staged), sections)) = values.zip(sections) {
+    if let Some((sections, typed, staged)) = carried {
         let has_secrets = manifests.objects().iter().any(|object| object.kind() == "Secret");
-        let mut config_map = carried::config_map(sections, typed, platform, has_secrets);
+        let mut config_map = carried::config_map(sections, &typed, platform, has_secrets);
         config_map.value["data"][staged::KEY] = staged.lines(platform, manifests.objects()).into();
         manifests.push(config_map);
     }
