@@ -59,7 +59,7 @@ fn only_a_clean_tree_is_a_commit() {
 fn a_failure_stays_with_its_commit() {
     let folder = crate::support::binary::Folder::new();
     let file = folder.0.join("new/results.jsonl");
-    let cases = ["provisioning::a", "provisioning::b"].map(String::from);
+    let cases = ["semver::a", "semver::b"].map(String::from);
     let add = |commit: &str, case: usize, passed: bool| {
         results::append(&file, &results::Outcome::new(commit, &cases[case], passed, 90)).expect("it is written");
     };
@@ -68,17 +68,17 @@ fn a_failure_stays_with_its_commit() {
         let words = text.split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
         assert!(said == is_complete && lines.iter().all(|line| words.contains(line)), "{said}: {text}");
     };
-    check(Some("one"), false, &["provisioning 0 of 2"]);
+    check(Some("one"), false, &["semver 0 of 2"]);
     add("one", 0, true);
-    check(Some("one"), false, &["provisioning 1 of 2", "passed provisioning::a", "not run provisioning::b"]);
+    check(Some("one"), false, &["semver 1 of 2", "passed semver::a", "not run semver::b"]);
     add("one", 1, true);
-    check(Some("one"), true, &["provisioning 2 of 2 one 3 min"]);
-    check(None, false, &["uncommitted", "provisioning 0 of 2 one 3 min"]);
+    check(Some("one"), true, &["semver 2 of 2 one 3 min"]);
+    check(None, false, &["uncommitted", "semver 0 of 2 one 3 min"]);
 
     for (case, passed) in [(0, true), (1, false), (1, true)] {
         add("two", case, passed);
     }
-    check(Some("two"), false, &["provisioning 1 of 2 one 3 min", "FAILED provisioning::b"]);
+    check(Some("two"), false, &["semver 1 of 2 one 3 min", "FAILED semver::b"]);
 
     folder.write("new/results.jsonl", "{\"format\":2}\n");
     assert!(results::read(&file).is_err_and(|error| format!("{error:#}").contains("format 2")));
