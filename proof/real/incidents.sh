@@ -30,6 +30,11 @@ writes() {
   printf '%02000d\n' {1..40} | produce -X message.timeout.ms=15000 -X sticky.partitioning.linger.ms=0
 }
 
+# reads ISOLATION-LEVEL: prints the first partition.
+reads() {
+  tool console-consumer --topic numbers --partition 0 --offset earliest --isolation-level "$1" --timeout-ms 10000
+}
+
 # issue SECRET CA SUBJECT [NAMES]: replaces a certificate. Without NAMES, it keeps them. The CA `self` is the certificate itself.
 issue() {
   local names signer=(-CA "secrets-streaming/ca/$2.pem" -CAkey "secrets-streaming/ca/$2.pem")

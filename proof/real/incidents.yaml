@@ -123,14 +123,20 @@
   words: deny write on topic numbers
   undo: tool acls --remove --force --deny-principal 'User:*' --operation Write --topic numbers
 - name: a tiny default quota
-  cause: alter --user-defaults --add-config producer_byte_rate=10
+  # A broker answers the first request of a connection, and then mutes it.
+  cause: |
+    alter --user-defaults --add-config producer_byte_rate=10
+    if for _ in 1 2 3; do sleep 3 && printf '%02000d\n' {1..40}; done | produce -p 0 -X message.timeout.ms=15000; then exit 1; fi
   kind: client-quota
   words: producer_byte_rate=10
   undo: alter --user-defaults --delete-config producer_byte_rate
 - name: a producer dies in a transaction
   cause: |
     kcat=(timeout -s KILL 15 "${kcat[@]}")
-    { printf '%02000d\n' {1..40}; sleep 20; } | produce -X transactional.id=shop -X transaction.timeout.ms=900000 || true
+    { printf '%02000d\n' {1..40}; sleep 20; } | produce -p 0 -X transactional.id=shop -X transaction.timeout.ms=900000 || true
+    echo behind | produce -p 0
+    [[ $(reads read_uncommitted) == *behind* ]]
+    [[ $(reads read_committed) != *behind* ]]
   kind: open-transaction
   words: transaction shop
   undo: echo last | produce -X transactional.id=shop
