@@ -38,7 +38,6 @@ const OF_NODES: [&str; 10] = [
 ];
 
 /// The settings, by subject.
-#[derive(Default)]
 pub(super) struct StagedSettings(BTreeMap<String, Value>);
 
 impl StagedSettings {

@@ -195,14 +195,10 @@ pub fn fingerprint(workload: &Value) -> String {
         let plain = variables.filter(|[name, value]| !looks_secret(&of_variable(name), value));
         let mounts =
             items(container, "volumeMounts").flat_map(|mount| [text(mount, "/name"), text(mount, "/mountPath")]);
-        plain
-            .flatten()
-            .chain(mounts)
-            .chain([text(container, "/image")])
-            .for_each(|word| sum.update(format!("{word}\0")));
-        for word in items(container, "command").chain(items(container, "args")).filter_map(Value::as_str) {
-            sum.update(format!("{}\0", scrub(word)));
-        }
+        let mut add = |word: &str| sum.update(format!("{word}\0"));
+        plain.flatten().chain(mounts).chain([text(container, "/image")]).for_each(&mut add);
+        let command = items(container, "command").chain(items(container, "args")).filter_map(Value::as_str);
+        command.for_each(|word| add(&scrub(word)));
     }
     format!("{:.16x}", sum.finalize())
 }

@@ -61,9 +61,9 @@ impl Site<'_> {
     }
 
     fn sh(&self, commands: &str) -> Result<String> {
-        let script = String::from("k() { kubectl -n streaming \"$@\"; }\n");
+        let script = format!("k() {{ kubectl -n streaming \"$@\"; }}\n{commands}");
         let mut shell = self.cluster.command("bash")?;
-        run(shell.args(["-euc", &(script + commands)]).current_dir(self.cluster.folder()))
+        run(shell.args(["-euc", &script]).current_dir(self.cluster.folder()))
     }
 
     /// Runs cpgen after the commands `before`. Checks its exit code and what it has printed, and notes what it has cost.
