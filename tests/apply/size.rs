@@ -135,3 +135,24 @@ fn a_job_that_still_advances_at_its_deadline_runs_again() {
         assert_eq!(said.matches("so it runs again").count(), repeats, "{said}");
     }
 }
+
+#[test]
+fn a_run_that_is_killed_around_the_deadline_of_its_job_goes_on_or_back() {
+    let topic = json!({ "topics": { "a": {} }, "provisioning": { "deadlineSeconds": 200 } });
+    let lab = Lab::new(&[("old", json!({})), ("topic", topic)]);
+    let mut start = lab.answering("old");
+    start.kafka = Some(Kafka { slow_start: Some((SlowStart::Provisioning, 260, 0)), ..Kafka::default() });
+    let line = "-f topic.yaml --timeout=10m";
+    let writes = lab.ends(&mut start.clone(), line, 0, &["so it runs again"]).writes;
+    for last in 1..writes {
+        let mut killed = start.clone();
+        lab.run(&mut killed, line, End::AfterWrites(last));
+        let mut resumed = killed.clone();
+        let said = lab.ends(&mut resumed, line, 0, &[]).said;
+        let jobs =
+            Vec::from_iter(resumed.of_kind("Job").filter(|job| label(job, "app.kubernetes.io/name") == "provisioning"));
+        assert!(jobs.len() == 1 && jobs[0]["status"]["succeeded"] == 1, "after {last} writes: {said}");
+        let said = lab.ends(&mut killed, "-f old.yaml --timeout=10m --accept topic-removed", 0, &[]).said;
+        lab.assert_complete(&killed, "old", &said);
+    }
+}

@@ -199,9 +199,15 @@ impl World {
         }
         if self.slow_steps(&[SlowStart::Provisioning]).is_some() {
             if steps == 0 {
-                let pod = self.pod(job, name(job));
-                let mut job = job.clone();
-                job["spec"]["selector"] = json!({ "matchLabels": pod["metadata"]["labels"] });
+                // The API server adds these labels and the selector.
+                let (mut job, uid, own) = (job.clone(), job["metadata"]["uid"].clone(), json!(name(job)));
+                let labels = &mut job["spec"]["template"]["metadata"]["labels"];
+                for prefix in ["", "batch.kubernetes.io/"] {
+                    labels[format!("{prefix}controller-uid")] = uid.clone();
+                    labels[format!("{prefix}job-name")] = own.clone();
+                }
+                job["spec"]["selector"] = json!({ "matchLabels": { "batch.kubernetes.io/controller-uid": uid } });
+                let pod = self.pod(&job, name(&job));
                 self.store(pod);
                 self.store(job);
             }
