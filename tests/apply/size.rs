@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::histories::Dice;
 use super::lab::Lab;
-use crate::support::memory::{End, Kafka, Manager, SlowStart, World, label, text};
+use crate::support::memory::{End, Event, Kafka, Manager, Moment, SlowStart, World, label, text};
 use crate::support::platform::merged;
 
 /// Returns values that no compression lets fit into one ConfigMap.
@@ -133,6 +133,25 @@ fn a_job_that_still_advances_at_its_deadline_runs_again() {
             .ends(&mut world, "-f topic.yaml --timeout=10m", code, &[["complete", "has failed"][usize::from(code)]])
             .said;
         assert_eq!(said.matches("so it runs again").count(), repeats, "{said}");
+    }
+}
+
+#[test]
+fn a_job_does_not_run_again_after_somebody_has_reverted_its_change() {
+    let topic = json!({ "topics": { "a": {} }, "provisioning": { "deadlineSeconds": 200 } });
+    let lab = Lab::new(&[("old", json!({})), ("topic", topic)]);
+    let mut start = lab.answering("old");
+    start.kafka = Some(Kafka { slow_start: Some((SlowStart::Provisioning, 260, 0)), ..Kafka::default() });
+    let command = lab.command("-f topic.yaml --timeout=10m --yes");
+    let moments = start.clone().run_with(&*command, End::Never).moments;
+    let writes = Vec::from_iter((0..moments.len()).filter(|number| moments[*number] == Moment::Write));
+    let [.., applied, deleted, _applied_again] = writes[..] else { panic!("{moments:?}") };
+    let second_run = lab.command("-f old.yaml --timeout=10m --accept topic-removed --yes");
+    for revert in [Event::Apply(lab.manifests("old").to_vec()), Event::SecondRun(second_run)] {
+        let mut world = start.clone();
+        let run = world.run_disturbed(&command, applied.midpoint(deleted), revert);
+        assert!(run.code == Some(1) && run.deleted.is_empty() && !run.said.contains("runs again"), "{}", run.said);
+        assert_eq!(world.violations, Vec::<String>::new());
     }
 }
 

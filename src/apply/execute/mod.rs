@@ -126,6 +126,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::AnnounceStop(pods) => pods::announce_stop(self.session, pods)?,
             Step::Wait(names, needs_all) => waiter.for_rollouts(names, *needs_all, &mut |job| {
                 let Some(manifest) = decision.applied(job) else { return Ok(false) };
+                (self.guard)(&self.expected, Gate::Objects)?;
                 self.start_job(job, std::slice::from_ref(manifest), mode, waiter).map(|()| true)
             })?,
             Step::WaitUntilGone(pods) => waiter.until_gone(pods)?,
