@@ -12,7 +12,7 @@ mod survey;
 pub(super) mod watcher;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
 use kube_verdict::pod::items;
 use serde_json::Value;
@@ -97,9 +97,12 @@ pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observ
     let observe_all = || {
         let Listing { objects, unread } =
             kubectl.list(&Query::new(scope.namespace, &KINDS).label(PLATFORM_LABEL, scope.platform))?;
-        Ok(at_once(&platforms(objects, &unread)?, |found| {
-            let late = LazyLock::new(|| list_around(&found.namespace));
-            completed(kubectl, found.clone(), scope.depth, &|| early.as_ref().unwrap_or_else(|| &late))
+        let platforms = platforms(objects, &unread)?;
+        // The platforms of a namespace share its listing.
+        let late = BTreeMap::from_iter(platforms.iter().map(|found| (&found.namespace, OnceLock::new())));
+        Ok(at_once(&platforms, |found| {
+            let list_late = || late[&found.namespace].get_or_init(|| list_around(&found.namespace));
+            completed(kubectl, found.clone(), scope.depth, &|| early.as_ref().unwrap_or_else(list_late))
         }))
     };
     both(observe_all, || LazyLock::force(&early)).0
