@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::histories::killed_everywhere;
 use super::lab::{Lab, platform_objects};
 use crate::support::binary::project;
-use crate::support::memory::{End, Manager, World, text};
+use crate::support::memory::{End, Event, Manager, World, text};
 
 const ZOOKEEPER: &str = "statefulset.apps/rel-cp-zookeeper";
 const BROKERS: &str = "statefulset.apps/rel-cp-kafka";
@@ -39,6 +39,10 @@ fn release() -> (Lab, World) {
     (lab, world)
 }
 
+fn claims(world: &World) -> Vec<&Value> {
+    world.of_kind("PersistentVolumeClaim").map(|pvc| &pvc["metadata"]["uid"]).collect()
+}
+
 #[track_caller]
 fn assert_is_release(world: &World, story: &str) {
     for object in objects() {
@@ -55,10 +59,41 @@ fn a_killed_takeover_goes_on() {
     let (lab, world) = release();
     let end = killed_everywhere(&lab, &world, "plan", &[], "values");
     assert!(end.get("configmap/rel-cp-kafka-jmx-configmap").is_none());
-    let claims = |world: &World| {
-        Vec::from_iter(world.of_kind("PersistentVolumeClaim").map(|pvc| pvc["metadata"]["uid"].clone()))
-    };
     assert_eq!(claims(&end), claims(&world));
+}
+
+#[test]
+fn a_second_takeover_in_the_middle_loses_nothing() {
+    let (lab, start) = release();
+    let command = lab.command("plan --yes");
+    for moment in (1..start.clone().run_with(&*command, End::Never).moments.len()).step_by(67) {
+        let mut world = start.clone();
+        let first = world.run_disturbed(&command, moment, Event::SecondRun(command.clone())).said;
+        let said = first + &lab.ends(&mut world, "plan", 0, &[]).said;
+        lab.assert_complete(&world, "values", &said);
+        assert_eq!(claims(&world), claims(&start), "{said}");
+    }
+}
+
+#[test]
+fn the_objects_of_the_chart_go_unless_a_pod_uses_them() {
+    let (lab, mut world) = release();
+    let off = json!({ "enabled": false });
+    let volume = json!({ "own": { "configMap": { "name": "rel-cp-kafka-jmx-configmap" } } });
+    lab.folder.write(
+        "less.yaml",
+        json!({ "ksql": off, "kafka": { "volumes": volume }, "zookeeper": { "disruptionBudget": off } }).to_string(),
+    );
+    lab.cpgen("plan takeover release.yaml -f values.yaml -f less.yaml");
+    lab.ends(&mut world, "plan", 0, &["complete"]);
+    for (name, stays) in [
+        ("configmap/rel-cp-ksql-server-jmx-configmap", true),
+        ("configmap/rel-cp-kafka-jmx-configmap", true),
+        ("configmap/rel-cp-zookeeper-jmx-configmap", false),
+        ("poddisruptionbudget.policy/rel-cp-zookeeper-pdb", false),
+    ] {
+        assert_eq!(world.get(name).is_some(), stays, "{name}");
+    }
 }
 
 #[test]

@@ -9,14 +9,15 @@ use kube_verdict::pod::items;
 use kube_verdict::source::{Finding, Findings, counted};
 use serde_json::{Value, json};
 
-use super::{START, TITLE, adopt, careful, finish, is_in_the_way, overlap, settings};
+use super::{START, TITLE, adopt, careful, finish, overlap, settings};
 use crate::manifest::json::text;
-use crate::manifest::{Object, ObjectRef, is_workload};
+use crate::manifest::{Object, ObjectRef, is_workload, labels_at, selects};
 use crate::model::component::zookeeper::CLIENT_PORT;
 use crate::model::part::image::Image;
 use crate::model::part::lines::{BRIDGE, Feature, Line};
 use crate::model::part::version::minor;
 use crate::model::task::{Planned, Task};
+use crate::overview::{Requirement, referenced};
 use crate::passwords::{first_secret, looks_secret};
 use crate::plan::draft::{Draft, PLAIN, State, Style};
 use crate::plan::format::{Action, Check, Restart, fingerprint};
@@ -63,21 +64,32 @@ pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Resu
     let step = replace_pods(release, &middle, taken_first.clone(), request);
     draft.push(Step { about, back, is_kept: true, ..step }, careful)?;
 
-    let (mut untaken, mut left) = overlap(&release.objects, target.objects());
+    let (mut untaken, left) = overlap(&release.objects, target.objects());
     untaken.retain(|name| !taken_first.contains(name));
     let staying: Vec<&Value> = release.workloads().filter(|one| left.contains(&ObjectRef::of(one))).collect();
-    let is_mounted = |name: &ObjectRef| {
-        let mut volumes = staying.iter().flat_map(|one| items(&one["spec"]["template"]["spec"], "volumes"));
-        volumes.any(|volume| volume["configMap"]["name"] == name.name.as_str())
-    };
-    left.retain(|name| is_in_the_way(name) && staying.is_empty() || name.kind == "configmap" && !is_mounted(name));
+    let is_left = |object: &&Value| left.contains(&ObjectRef::of(object));
+    let deleted = unused(release.objects.iter().filter(is_left), &staying, target.objects());
     draft.warnings.extend(staying.iter().map(|workload| {
         let (sentence, fix) =
             ("the values render nothing of this name, so it stays as it is", "enable its component, or delete it");
         Finding::warning(UNPLANNABLE, ObjectRef::of(workload).to_string(), sentence, fix)
     }));
-    draft.push(finish(&release.name, &here, untaken, left), new.clone())?;
+    draft.push(finish(&release.name, &here, untaken, deleted), new.clone())?;
     draft.finish(TITLE, "Names, PVCs, broker ids and addresses stay. Stop whatever syncs the release first.")
+}
+
+/// Returns those of the chart's ConfigMaps and PDBs that serve neither a workload that stays, nor the platform.
+fn unused<'r>(left: impl Iterator<Item = &'r Value>, staying: &[&Value], rendered: &[Object]) -> Vec<ObjectRef> {
+    let theirs = staying.iter().map(|&workload| Object { template: String::new(), value: workload.clone() });
+    let needed: Vec<Requirement> = referenced(rendered).chain(referenced(&Vec::from_iter(theirs))).collect();
+    let is_unused = |object: &&Value| match text(object, "/kind") {
+        "ConfigMap" => !needed.iter().any(|one| one.kind == "ConfigMap" && one.name == text(object, "/metadata/name")),
+        "PodDisruptionBudget" => labels_at(object, "/spec/selector/matchLabels").is_some_and(|selector| {
+            !staying.iter().any(|workload| selects(selector, labels_at(workload, "/spec/template/metadata/labels")))
+        }),
+        _ => false,
+    };
+    left.filter(is_unused).map(ObjectRef::of).collect()
 }
 
 impl Release {
