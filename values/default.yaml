@@ -631,7 +631,7 @@ kafka:
       # Use an emptyDir instead of a PVC. All data is lost when the pod is deleted.
       ephemeral: false
   # `false`: a broker or controller whose disk has no `meta.properties` of this cluster refuses to start. A
-  # takeover sets it. It restarts nothing.
+  # takeover sets it. It restarts nothing, and has no effect with ZooKeeper.
   formatDisks: true
   # Listeners by name: the ports on which brokers accept connections. Kafka uses the name in capitals.
   listeners:

@@ -245,6 +245,10 @@ fn check_versions(context: &Context, findings: &mut Findings) {
             findings,
         );
     }
+    if context.facts.metadata.has_zookeeper() && !values.kafka.format_disks {
+        let sentence = "`kafka.formatDisks` has no effect with ZooKeeper: a broker also starts on an empty disk";
+        context.warning(findings, "unused-section", &["kafka", "formatDisks"], sentence, "remove it");
+    }
     let unused = match context.facts.metadata {
         Metadata::Kraft => "zookeeper",
         Metadata::Zookeeper => "kraft",

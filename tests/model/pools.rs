@@ -299,6 +299,7 @@ fn mistakes_have_a_place() {
 fn settings_without_an_effect_are_named() {
     for (text, rule) in [
         ("{ kafka: { roles: [broker, controller] }, kraft: { replicas: 5 } }", "unused-section"),
+        ("{ platform: { version: 7.9.2 }, kafka: { formatDisks: false } }", "unused-section"),
         ("kafka: { roles: [broker, controller], replicas: 4 }", "even-quorum"),
         (
             "kafka: { pools: { a: { nodeIds: { first: 9 }, config: { delete.topic.enable: false } } } }",

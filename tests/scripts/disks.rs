@@ -1,6 +1,7 @@
 //! The start script of a node never formats a disk that it should have found data on.
 
 use crate::scripts::Pod;
+use crate::support::binary::Folder;
 
 #[test]
 fn a_node_refuses_a_disk_without_its_data() {
@@ -26,5 +27,16 @@ fn a_node_refuses_a_disk_without_its_data() {
         let said = String::from_utf8_lossy(&output.stderr);
         assert_eq!(output.stdout == b"started\n", refusal.is_none(), "{files:?}: {said}");
         assert!(said.contains(refusal.unwrap_or_default()), "{files:?}: {said}");
+    }
+}
+
+/// Such a broker has `broker.id` on its disk, so the script would refuse it.
+#[test]
+fn only_nodes_with_kraft_get_the_guard() {
+    for (metadata, is_guarded) in [("kraft", true), ("zookeeper", false)] {
+        let values =
+            format!("{{ platform: {{ version: 7.9.2, metadata: {metadata} }}, kafka: {{ formatDisks: false }} }}");
+        let run = Folder::with(&[("values.yaml", &values)]).run(&["render"]);
+        assert_eq!((run.code, run.stdout.contains("never-format:")), (0, is_guarded), "{metadata}: {}", run.stderr);
     }
 }

@@ -178,7 +178,7 @@ impl<'a> Nodes<'a> {
         properties::overrides(self, &mut config);
         oauth::add_files(context, instance, &mut config);
         let mut live = Files::default();
-        context.values.kafka.guard_disks(&mut live);
+        context.values.kafka.guard_disks(context.facts.metadata, &mut live);
         if let Some(of_tools) = security::of_tools(&context.values.kafka) {
             live.properties("admin.properties", &of_tools);
         }

@@ -17,6 +17,7 @@ use crate::model::part::role::Role;
 use crate::model::part::settings::component;
 use crate::model::part::workload::{Rollout, Workload};
 use crate::model::resolved::Files;
+use crate::model::section::Metadata;
 
 /// The name of the default disk of brokers.
 pub const DISK: &str = "disk0";
@@ -46,7 +47,7 @@ component! {
     /// removes the default disk.
     storage: IndexMap<String, Disk> = IndexMap::from([(DISK.to_string(), Disk::of("100Gi"))]),
     /// `false`: a broker or controller whose disk has no `meta.properties` of this cluster refuses to start. A takeover
-    /// sets it. It restarts nothing.
+    /// sets it. It restarts nothing, and has no effect with ZooKeeper.
     format_disks: bool = true,
     /// Listeners by name: the ports on which brokers accept connections. Kafka uses the name in capitals.
     listeners: IndexMap<String, Listener> = IndexMap::from([
@@ -80,9 +81,9 @@ component! {
 }
 
 impl Kafka {
-    /// Adds the file that keeps the start script from formatting disks.
-    pub(crate) fn guard_disks(&self, live: &mut Files) {
-        if !self.format_disks {
+    /// Adds the file that keeps the start script from formatting disks. The script knows only the `meta.properties` of KRaft.
+    pub(crate) fn guard_disks(&self, metadata: Metadata, live: &mut Files) {
+        if !self.format_disks && !metadata.has_zookeeper() {
             live.text("never-format", "kafka.formatDisks is false\n".into());
         }
     }

@@ -267,7 +267,7 @@ fn controller(
         live.addresses("brokers", own_brokers.map(|kafka| kafka.hosts.as_slice()).unwrap_or_default());
     }
     live.file("jolokia.sh", "part/jolokia.sh").file("last-good.sh", "part/last-good.sh");
-    context.values.kafka.guard_disks(&mut live);
+    context.values.kafka.guard_disks(context.facts.metadata, &mut live);
     hold_for_quorum(&mut instance, &mut live, &controllers.hosts);
     instance.add_files(context, &plan, config, live, findings);
     install_on_class_path(context, &plan, &own.plugins, &mut instance, findings);
