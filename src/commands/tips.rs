@@ -5,7 +5,7 @@ use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 use crate::cli::Cli;
 
 /// Commands of Helm and kubectl, each with the command line of cpgen that does the same.
-const COMMANDS: [(&str, &str); 11] = [
+const COMMANDS: [(&str, &str); 12] = [
     ("build", "cpgen render -f values.yaml"),
     ("create", "cpgen init"),
     ("delete", "cpgen uninstall NAME"),
@@ -15,6 +15,7 @@ const COMMANDS: [(&str, &str); 11] = [
     ("ls", "cpgen status -A"),
     ("port-forward", "cpgen forward"),
     ("rollout", "cpgen restart"),
+    ("scale", "cpgen apply -f values.yaml --set kafka.replicas=N"),
     ("template", "cpgen render -f values.yaml"),
     ("upgrade", "cpgen apply -f values.yaml"),
 ];

@@ -785,6 +785,7 @@ fn usage() {
         &[
             flags("no verb", &[]),
             flags("an unknown verb", &["rendr"]),
+            flags("a verb of kubectl", &["scale"]),
             flags("an unknown flag", &["render", "--value", "v.yaml"]),
             flags("two names", &["render", "a", "b"]),
             flags("an unknown format", &["render", "-o", "toml"]),
