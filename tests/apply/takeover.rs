@@ -189,6 +189,8 @@ fn values_that_would_not_find_the_data_get_no_plan() {
         ("platform.version=7.9.11", "it runs version 6.1, and the values have 7.9"),
         ("kafka.replicas=4", "`replicas` is not as the release has it"),
         ("kafka.storage.datadir-0.size=9Gi", "volumeClaimTemplates"),
+        ("kafka.podSecurityContext.fsGroupChangePolicy=OnRootMismatch", "may not get the files"),
+        ("zookeeper.podSecurityContext.fsGroupChangePolicy=OnRootMismatch", "may not get the files"),
     ] {
         let run = lab.folder.run(&["plan", "takeover", "release.yaml", "-f", "values.yaml", "--set", setting]);
         assert!(run.code == 2 && run.stderr.contains(reason) && !lab.folder.has("plan"), "{setting}: {}", run.stderr);

@@ -136,6 +136,8 @@ fn and_back(stand: &mut Stand) -> Result<String> {
         left.lines().all(|name| name.starts_with("pod/") || name.starts_with("replicaset")),
         "the rollback has left {left}"
     );
+    // Its folders belong to root, on volumes whose root already has the group of cpgen's pods.
+    wait("brokers of the release", Duration::from_secs(BOOT), || client.make_topic("while-back", 1, 3))?;
 
     Applier::start(cluster, &[plan])?.ends(0, &["02-finish: ", "complete"])?;
     all_run(cluster, |container, _| !container.starts_with("cp-"))?;

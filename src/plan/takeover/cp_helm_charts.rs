@@ -151,6 +151,17 @@ fn check_workloads(release: &Release, target: &State) -> Result<(), Findings> {
             _ if is_set && old["spec"]["replicas"].as_u64().unwrap_or(1) != new["spec"]["replicas"] => {
                 return refuse(&name, "`replicas` is not as the release has it".to_owned(), KEEP);
             }
+            _ if is_set
+                && new["spec"]["template"]["spec"]["securityContext"]["fsGroupChangePolicy"] == "OnRootMismatch" =>
+            {
+                let sentence =
+                    "with `OnRootMismatch`, the new pods may not get the files that the chart's pods have written";
+                return refuse(
+                    &name,
+                    sentence.to_owned(),
+                    "set `podSecurityContext.fsGroupChangePolicy: Always` for it",
+                );
+            }
             _ => {}
         }
     }

@@ -124,6 +124,15 @@ pub fn rollout(part: &mut Part) {
     }
 }
 
+/// Lets the kubelet open all files to the new pods. By default it looks only at the root of a volume, which may already have their
+/// group: from the release's own `fsGroup`, or from a takeover that was rolled back.
+pub fn ownership(part: &mut Part) {
+    if part.release.adopts() {
+        let why = "the chart's pods write files as root; not needed after the takeover";
+        part.set(&["podSecurityContext", "fsGroupChangePolicy"], "Always", why);
+    }
+}
+
 /// Spreads pods over hosts if possible, as the chart does.
 pub fn apart(part: &mut Part) {
     part.fill(&["placement", "hosts"], "preferred");
@@ -134,6 +143,7 @@ fn finish(part: &mut Part) {
     replicas(part, "brokers");
     rollout(part);
     storage(part);
+    ownership(part);
     listeners::fill(part);
     listeners::finish(part);
     apart(part);

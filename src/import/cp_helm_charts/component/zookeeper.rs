@@ -88,5 +88,6 @@ fn finish(part: &mut Part) {
             part.set(&["storage", disk, "ephemeral"], json!(true), part.origin("persistence.enabled"));
         }
     }
+    super::kafka::ownership(part);
     super::kafka::apart(part);
 }
