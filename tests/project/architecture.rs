@@ -30,7 +30,22 @@ const CPGEN: Table = &[
     ("overview", &["model", "manifest", "check", "secrets"]),
     ("emit", &["manifest", "check", "terminal"]),
     ("chart", &["model", "manifest", "check", "pipeline", "emit"]),
-    ("plan", &["values", "passwords", "renamed", "model", "render", "manifest", "check", "pipeline", "change", "emit"]),
+    (
+        "plan",
+        &[
+            "values",
+            "passwords",
+            "renamed",
+            "model",
+            "render",
+            "manifest",
+            "check",
+            "pipeline",
+            "change",
+            "overview",
+            "emit",
+        ],
+    ),
     ("cluster", &["passwords", "manifest"]),
     ("observe", &["passwords", "model", "manifest", "overview", "cluster"]),
     (
