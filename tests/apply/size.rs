@@ -136,12 +136,18 @@ fn a_job_that_still_advances_at_its_deadline_runs_again() {
     }
 }
 
-#[test]
-fn a_job_does_not_run_again_after_somebody_has_reverted_its_change() {
+/// Returns a platform on which the Job of `topic.yaml` passes its deadline once.
+fn slow_provisioning() -> (Lab, World) {
     let topic = json!({ "topics": { "a": {} }, "provisioning": { "deadlineSeconds": 200 } });
     let lab = Lab::new(&[("old", json!({})), ("topic", topic)]);
     let mut start = lab.answering("old");
     start.kafka = Some(Kafka { slow_start: Some((SlowStart::Provisioning, 260, 0)), ..Kafka::default() });
+    (lab, start)
+}
+
+#[test]
+fn a_job_does_not_run_again_after_somebody_has_reverted_its_change() {
+    let (lab, start) = slow_provisioning();
     let command = lab.command("-f topic.yaml --timeout=10m --yes");
     let moments = start.clone().run_with(&*command, End::Never).moments;
     let writes = Vec::from_iter((0..moments.len()).filter(|number| moments[*number] == Moment::Write));
@@ -157,10 +163,7 @@ fn a_job_does_not_run_again_after_somebody_has_reverted_its_change() {
 
 #[test]
 fn a_run_that_is_killed_around_the_deadline_of_its_job_goes_on_or_back() {
-    let topic = json!({ "topics": { "a": {} }, "provisioning": { "deadlineSeconds": 200 } });
-    let lab = Lab::new(&[("old", json!({})), ("topic", topic)]);
-    let mut start = lab.answering("old");
-    start.kafka = Some(Kafka { slow_start: Some((SlowStart::Provisioning, 260, 0)), ..Kafka::default() });
+    let (lab, start) = slow_provisioning();
     let line = "-f topic.yaml --timeout=10m";
     let writes = lab.ends(&mut start.clone(), line, 0, &["so it runs again"]).writes;
     for last in 1..writes {

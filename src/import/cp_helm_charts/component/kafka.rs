@@ -124,8 +124,8 @@ pub fn rollout(part: &mut Part) {
     }
 }
 
-/// Lets the kubelet open all files to the new pods. By default it looks only at the root of a volume, which may already have their
-/// group: from the release's own `fsGroup`, or from a takeover that was rolled back.
+/// Lets the kubelet open all files to the new pods. With cpgen's `OnRootMismatch` it looks only at the root of a volume, which may
+/// already have their group: from the release's own `fsGroup`, or from a takeover that was rolled back.
 pub fn ownership(part: &mut Part) {
     if part.release.adopts() {
         let why = "the chart's pods write files as root; not needed after the takeover";
