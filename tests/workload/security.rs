@@ -292,7 +292,8 @@ fn further() -> Vec<Case> {
         per_component("scramSha512"),
         case("formatDisks", json!({ "formatDisks": false }), |i| {
             i.get("ConfigMap", "-live")["data"]["never-format"].is_string()
-        }),
+        })
+        .top(json!({ "platform": { "metadata": "kraft" } })),
     ]
 }
 
