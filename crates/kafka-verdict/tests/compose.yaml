@@ -1,4 +1,4 @@
-# Two brokers with ZooKeeper and Schema Registry, without mistakes. `together.rs` changes one thing at a time.
+# Two brokers with ZooKeeper and Schema Registry, without mistakes. `conflicting_settings.rs` changes one thing at a time.
 services:
   zookeeper:
     image: confluentinc/cp-zookeeper:7.9.2

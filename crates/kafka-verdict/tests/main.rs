@@ -2,20 +2,20 @@
 
 mod changes;
 mod combinations;
+mod conflicting_settings;
 mod files;
+mod java_and_pods;
 mod lint;
 mod properties;
 mod property;
 mod registry;
-mod right;
 mod rules;
 mod schema;
 mod statements;
 mod strimzi;
-mod surroundings;
-mod together;
 mod twins;
 mod units;
+mod unusual_platforms;
 
 // For the modules that `units` takes from the library.
 use kafka_verdict::sql;

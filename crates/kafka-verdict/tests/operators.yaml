@@ -1,4 +1,4 @@
-# Clusters of both operators, without mistakes. `surroundings.rs` changes one thing at a time.
+# Clusters of both operators, without mistakes. `java_and_pods.rs` changes one thing at a time.
 apiVersion: kafka.strimzi.io/v1beta2
 kind: Kafka
 metadata: { name: shop, namespace: shop }

@@ -1,4 +1,4 @@
-# A platform without mistakes. `together.rs` changes one thing at a time.
+# A platform without mistakes. `conflicting_settings.rs` changes one thing at a time.
 apiVersion: v1
 kind: Service
 metadata: { name: kafka-pods, namespace: shop }
