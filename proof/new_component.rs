@@ -17,6 +17,7 @@ fn the_steps_of_the_page_are_enough() {
         "Cargo.lock",
         "README.md",
         "benches",
+        "build.rs",
         "crates",
         "docs",
         "proof",
@@ -43,9 +44,9 @@ fn the_steps_of_the_page_are_enough() {
     add_lines(&copy.join("src/model/values.rs"));
     // The program has another name, so that it does not replace the one that the tests run.
     let manifest = fs::read_to_string(copy.join("Cargo.toml")).expect("a manifest");
-    let program =
-        "autobins = false\n\n[[bin]]\nname = \"cpgen-with-second-proxy\"\npath = \"src/main.rs\"\n\n[workspace]";
-    fs::write(copy.join("Cargo.toml"), manifest.replacen("\n[workspace]", program, 1)).expect("a manifest");
+    let (before, after) = manifest.split_once("[[bin]]\nname = \"cpgen\"").expect("the program");
+    let manifest = format!("{before}[[bin]]\nname = \"cpgen-with-second-proxy\"{after}");
+    fs::write(copy.join("Cargo.toml"), manifest).expect("a manifest");
 
     let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().expect("the target folder");
     let run = Command::new(env!("CARGO"))
