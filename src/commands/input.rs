@@ -1,11 +1,11 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::{self, IsTerminal, Read};
 use std::mem::take;
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use kube_verdict::source::{Decoded, Finding, Findings, Place, Source, excerpt};
+use kube_verdict::source::{Decoded, Finding, Findings, Place, Source, counted, excerpt, visible};
 use kube_verdict::verdict::Exceptions;
 
 use super::{Failure, Output};
@@ -216,6 +216,27 @@ pub(super) fn side_of(tree: Tree, input: &Input, findings: &mut Findings) -> Res
     let values = read::<Values>(&tree, &FORMATS, findings).filter(|_| !findings.has_errors());
     let files = load_files(&mut values.ok_or_else(|| take(findings))?, &tree, input, findings)?;
     if findings.has_errors() { Err(take(findings).into()) } else { Ok(Side { tree, files: Arc::new(files) }) }
+}
+
+/// Warns if both sides of a comparison have read a schema or query from the same file. An edit of that file is on both sides,
+/// so it looks like no change.
+pub(super) fn warn_of_shared_files<'a>(
+    old: impl IntoIterator<Item = &'a Side>,
+    new: impl IntoIterator<Item = &'a Side>,
+    output: &mut Output,
+) {
+    let real_path = |file: &Arc<Source>| fs::canonicalize(&file.name).ok();
+    let old_paths: BTreeSet<_> = old.into_iter().flat_map(|side| side.files.values()).filter_map(real_path).collect();
+    let is_shared = |file: &&Arc<Source>| real_path(file).is_some_and(|path| old_paths.contains(&path));
+    let shared: BTreeSet<_> =
+        new.into_iter().flat_map(|side| side.files.values()).filter(is_shared).map(|file| &file.name).collect();
+    let Some(first) = shared.first() else { return };
+    let others =
+        if shared.len() > 1 { format!(" and {}", counted(shared.len() - 1, "other file")) } else { String::new() };
+    output.messages.push_str(&format!(
+        "warning: OLD and NEW both read {}{others}, so an edit there does not show; take OLD from a checkout of its own\n",
+        visible(first)
+    ));
 }
 
 /// Reads the file that the values name at `path`, relative to the values file. A values file may name only files in its

@@ -187,3 +187,25 @@ fn a_provisioning_job_starts_without_a_secret_that_stays_required() {
     }
     assert!(!required.contains("self-signed"), "{required}");
 }
+
+#[test]
+fn a_schema_that_both_sides_read_from_one_file_gets_a_warning() {
+    let values = values("schemas: { orders-value: { file: order.avsc } }");
+    let folder = Folder::with(&[
+        ("old/values.yaml", &values),
+        ("old/order.avsc", r#""long""#),
+        ("values.yaml", &values),
+        ("copy.yaml", &values),
+        ("order.avsc", r#""boolean""#),
+    ]);
+    let warning = "warning: OLD and NEW both read order.avsc, so an edit there does not show";
+    for old in ["copy.yaml", "old/../copy.yaml"] {
+        let blind = folder.run(&["diff", old, "values.yaml", "--fail-on", "risk"]);
+        assert!(blind.code == 0 && blind.stderr.contains(warning), "{old}: {}", blind.stderr);
+    }
+    let planned = folder.run(&["plan", "change", "copy.yaml", "values.yaml"]);
+    assert!(planned.stderr.contains(warning), "{}", planned.stderr);
+    let seen = folder.run(&["diff", "old/values.yaml", "values.yaml", "--fail-on", "risk"]);
+    assert!(seen.code == 1 && seen.stdout.contains("incompatible-schema"), "{}", seen.stdout);
+    assert!(!seen.stderr.contains("both read"), "{}", seen.stderr);
+}

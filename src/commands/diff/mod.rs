@@ -11,7 +11,7 @@ use kube_verdict::diff::complete_namespaces;
 use kube_verdict::schema::Minor;
 use kube_verdict::source::{Findings, visible};
 
-use super::{Failure, Output, validate};
+use super::{Failure, Output, input, validate};
 use crate::change::{assess, name_entries};
 use crate::cli::{Diff, FailOn};
 use crate::emit::report::DiffFormat;
@@ -31,6 +31,7 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
     let mut old = reader.read(&args.old, args.old_is, &mut findings)?;
     let mut new = reader.read(&args.new, args.new_is, &mut findings)?;
     output.warn(findings);
+    input::warn_of_shared_files(old.values_files(), new.values_files(), output);
     complete_namespaces(&mut old.objects, &mut new.objects, &args.namespace);
     let (mut diff, unchecked) = assess(reader.without_marks(old.objects, &new.objects), new.objects, minor);
     let minds_unstaged = args.fail_on == FailOn::Unstaged;

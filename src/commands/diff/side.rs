@@ -23,6 +23,16 @@ pub struct Contents {
     pub origins: Origins,
 }
 
+impl Contents {
+    /// Returns the values that were given as a file, with the files that they name.
+    pub fn values_files(&self) -> impl Iterator<Item = &crate::plan::Side> {
+        self.origins.values().filter_map(|origin| match origin {
+            Rendered::Values(side) => Some(side.as_ref()),
+            Rendered::Carried(_) => None,
+        })
+    }
+}
+
 /// Reads one side of a comparison.
 pub struct SideReader<'a> {
     /// The arguments of the command line.
