@@ -70,9 +70,9 @@ fn overview(root: &Path, written: &Written, warning: &str) -> String {
         ));
     }
     let how = format!(
-        "```text\ncpgen apply {}\n```\n\nThis runs one stage after another, and stops before a point of no return. Or follow the page of \
-         each stage: its folder has the manifests of the whole platform. With Argo CD or Flux, turn pruning on, and change the path \
-         to the next folder when the Job of a stage is complete.",
+        "```text\ncpgen apply {}\n```\n\nThis runs one stage after another, and stops before a point of no return. With `--rollback`, it \
+         undoes the stages of an unfinished plan. Or follow the page of each stage: its folder has the manifests of the whole platform. \
+         With Argo CD or Flux, turn pruning on, and change the path to the next folder when the Job of a stage is complete.",
         kube_verdict::source::shell_word(root.display())
     );
     join(vec![format!("# {}", plan.title), written.about.clone(), how, warning.to_owned(), table, drawing(plan)])
@@ -85,7 +85,9 @@ fn cells(stage: &Stage) -> [String; 3] {
         if names.is_empty() { "none".to_owned() } else { names.join(", ") }
     };
     let back = match &stage.rollback {
-        Rollback::Edges { edges, .. } => edges.last().map(|edge| edge.folder.clone()).unwrap_or_default(),
+        Rollback::Edges { edges, .. } => {
+            edges.iter().map(|edge| edge.folder.as_str()).collect::<Vec<_>>().join(", then ")
+        }
         Rollback::Replan { .. } => "by a new plan".to_owned(),
         Rollback::Stays { .. } => "not needed".to_owned(),
         Rollback::None { .. } => "NONE".to_owned(),
