@@ -27,7 +27,7 @@ platform:
   # Images of brokers, controllers and Connect. The enterprise edition needs a license after 30 days.
   edition: community
   # Where Kafka keeps its metadata. Unset: `kraft` from 8.0 on, `zookeeper` before. Do not simply change it for
-  # a running cluster: `cpgen plan kraft` writes the stages that lead from ZooKeeper to KRaft.
+  # a running cluster: `cpgen apply` and `cpgen plan change` lead from ZooKeeper to KRaft in stages.
   metadata: null
   # Secret with the license of the enterprise edition and Control Center. Unset: a trial license for 30 days.
   license: null

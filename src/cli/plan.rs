@@ -28,10 +28,10 @@ pub enum Plan {
     /// Take over a release of cp-helm-charts or of Bitnami's chart in place, one pod at a time.
     #[command(after_help = examples::of("plan takeover"))]
     Takeover(PlanTakeover),
-    /// Migrate a platform from ZooKeeper to KRaft, and then to the newest version.
+    /// Migrate from ZooKeeper to KRaft and version 8. Prefer `cpgen plan change`, with the target in the values.
     #[command(after_help = examples::of("plan kraft"))]
     Kraft(PlanKraft),
-    /// Make the KRaft quorum dynamic, and change the number of controllers.
+    /// Change the number of KRaft controllers. Prefer `cpgen plan change`, with the target in the values.
     #[command(after_help = examples::of("plan controllers"))]
     Controllers(PlanControllers),
 }
@@ -148,7 +148,7 @@ pub struct PlanKraft {
     /// The platform, and where the plan is written.
     #[command(flatten)]
     pub plan: PlanInput,
-    /// The version of Confluent Platform at the end. The default is the newest that cpgen knows.
+    /// The version of Confluent Platform at the end. Without it, the default of `platform.version`.
     #[arg(long, value_name = "VERSION")]
     pub to: Option<String>,
 }

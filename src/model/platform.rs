@@ -222,7 +222,7 @@ fn check_versions(context: &Context, findings: &mut Findings) {
     match context.facts.metadata {
         metadata if metadata.has_zookeeper() && !kafka.has_zookeeper() => {
             let sentence = format!("Confluent Platform {} has no ZooKeeper", kafka.0);
-            let fix = "set a version up to 7.9, and migrate with `cpgen plan kraft`; for a new platform set `metadata: kraft`";
+            let fix = "set a version up to 7.9, and migrate with `cpgen plan change`; for a new platform set `metadata: kraft`";
             context.error(findings, "zookeeper-version", &["platform", "metadata"], sentence, fix);
         }
         metadata if metadata.has_controllers() && !kafka.has_kraft() => {

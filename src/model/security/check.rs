@@ -62,6 +62,6 @@ fn check_strict(context: &Context, findings: &mut Findings) {
     }
     if context.facts.metadata.has_zookeeper() {
         let sentence = "ZooKeeper has no TLS and no authentication, so only its NetworkPolicy protects the ACLs";
-        report(&["security", "mode"], sentence, "migrate to KRaft with `cpgen plan kraft`");
+        report(&["security", "mode"], sentence, "migrate to KRaft with `cpgen plan change`");
     }
 }

@@ -46,7 +46,7 @@ fn moved(Pair { old, new, before, after }: &Pair) -> Option<Risk> {
             Stake::Data,
             "Kafka's metadata moves from ZooKeeper to new KRaft controllers, which know no topic, no ACL and no user: brokers \
              refuse their disks, which have another cluster id, and with the same id they put the data of all topics aside",
-            "migrate in stages, which `cpgen plan kraft` writes; until then stay with ZooKeeper, which versions up to 7.9 have \
+            "migrate in stages, which `cpgen plan change` writes; until then stay with ZooKeeper, which versions up to 7.9 have \
              (in cpgen's values: `platform: { version: 7.9.11, metadata: zookeeper }`)",
         ),
         (false, true) if !is_copied(after, new) => (
@@ -84,7 +84,7 @@ fn returned(new: &Process) -> Risk {
     let sentence = "controllers come back with the metadata that they had when they stopped, and write it to ZooKeeper: topics \
                     and permissions that are newer are lost";
     let instead = "first restart all brokers without the migration, and delete the controllers with their disks; then begin again \
-                   (`cpgen plan kraft` writes the stages)";
+                   (`cpgen plan change` writes the stages)";
     new.risk(Stake::Data, "metadata-store", sentence.to_owned(), instead)
 }
 

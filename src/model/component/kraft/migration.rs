@@ -94,8 +94,9 @@ fn check(context: &Context, findings: &mut Findings) {
         let sentence = "controllers need the cluster id that the brokers have";
         let broker = context.facts.brokers.as_ref().and_then(|kafka| kafka.hosts.first()?.split('.').next());
         let disk = values.kafka.storage.keys().next().map_or("", String::as_str);
+        let namespace = values.namespace.as_ref().map(|namespace| format!(" -n {}", namespace.0)).unwrap_or_default();
         let fix = format!(
-            "set it to the `cluster.id` that `kubectl exec {} -- cat /var/lib/kafka/{disk}/logs/meta.properties` prints",
+            "set it to the `cluster.id` that `kubectl exec{namespace} {} -- cat /var/lib/kafka/{disk}/logs/meta.properties` prints",
             broker.unwrap_or_default()
         );
         context.error(findings, "missing-cluster-id", &["kraft", "clusterId"], sentence, fix);
