@@ -145,7 +145,7 @@ fn to_kraft(stand: &mut Stand) -> Result<String> {
     let producer = client.produce(TOPIC, None, Some(20), PATIENT)?;
     Applier::start(cluster, &["migration"])?.says(&["03-migration-copy: ", "1 of 3 updated"])?;
     Applier::start(cluster, &["migration"])?
-        .ends(1, &["continuing with", "migration-brokers is complete", "point of no return"])?;
+        .ends(1, &["continuing with", "04-migration-brokers: ", "05-migration-final is a point of no return"])?;
     Applier::start(cluster, &["migration", "--accept", "migration-final"])?.ends(0, &["06-remove-zookeeper: "])?;
     let left = cluster.ask(&[
         "get",
