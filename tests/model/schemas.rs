@@ -164,7 +164,8 @@ fn diff_judges_as_the_registry_or_says_that_it_cannot() {
         folder.write("new.yaml", values.replace('@', sides[1]));
         let run = folder.run(&["diff", "old.yaml", "new.yaml", "--fail-on", "risk"]);
         let is_said = if message.is_empty() {
-            run.stderr.is_empty()
+            // Both sides name the file of `b`.
+            run.stderr.lines().all(|line| line.contains("both read user."))
         } else {
             (run.stdout.clone() + &run.stderr).contains(message)
         };
