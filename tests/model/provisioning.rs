@@ -191,6 +191,17 @@ fn the_index_lists_the_current_jobs_even_if_there_are_none() {
     }
 }
 
+/// Kubernetes 1.32 and 1.33 answer the other order with a warning.
+#[test]
+fn the_watcher_mounts_the_source_without_items_first() {
+    let objects = platform(json!({}));
+    let volumes = objects.pod("orders-provisioning-watcher")["volumes"].as_array().expect("volumes");
+    let state = volumes.iter().find(|volume| volume["name"] == "state").expect("the state");
+    let sources = state["projected"]["sources"].as_array().expect("sources");
+    let has_items: Vec<bool> = sources.iter().map(|source| source["configMap"]["items"].is_array()).collect();
+    assert_eq!(has_items, [false, true]);
+}
+
 #[test]
 fn a_change_replaces_the_watcher_and_no_other_pod() {
     let (before, after) = (platform(json!({})), platform(json!({ "topics": { "more": {} } })));

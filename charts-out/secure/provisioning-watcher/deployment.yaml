@@ -175,12 +175,12 @@ spec:
         projected:
           sources:
           - configMap:
+              name: orders-provisioning-index
+          - configMap:
               name: orders-provisioning-state-0
               items:
               - key: state-0.json
                 path: _platform/state-0.json
-          - configMap:
-              name: orders-provisioning-index
       - name: tmp
         emptyDir: {}
       - name: config

@@ -123,12 +123,12 @@ spec:
         projected:
           sources:
           - configMap:
+              name: tweets-provisioning-index
+          - configMap:
               name: tweets-provisioning-state-0
               items:
               - key: state-0.json
                 path: _platform/state-0.json
-          - configMap:
-              name: tweets-provisioning-index
       - name: tmp
         emptyDir: {}
       - name: config

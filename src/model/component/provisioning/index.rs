@@ -19,7 +19,9 @@ fn name(context: &Context) -> String {
 /// Mounts the index and the `configMap` sources of states as one volume, so that the kubelet updates them together.
 pub fn mount(context: &Context, instance: &mut Instance, states: impl Iterator<Item = Value>) {
     let all = states.chain([json!({ "name": name(context) })]);
-    let sources: Vec<Value> = all.map(|source| json!({ "configMap": source })).collect();
+    let mut sources: Vec<Value> = all.map(|source| json!({ "configMap": source })).collect();
+    // Kubernetes 1.32 and 1.33 wrongly warn of overlapping paths if a source without `items` follows one with them.
+    sources.sort_by_key(|source| source["configMap"].get("items").is_some());
     instance.storage.mount("state", "/etc/cpgen/state", false, json!({ "projected": { "sources": sources } }));
 }
 
