@@ -164,21 +164,24 @@ fn diff_judges_as_the_registry_or_says_that_it_cannot() {
         folder.write("new.yaml", values.replace('@', sides[1]));
         let run = folder.run(&["diff", "old.yaml", "new.yaml", "--fail-on", "risk"]);
         let is_said = if message.is_empty() {
-            // Both sides name the file of `b`.
-            run.stderr.lines().all(|line| line.contains("both read user."))
+            run.stderr.is_empty()
         } else {
             (run.stdout.clone() + &run.stderr).contains(message)
         };
         assert!(run.code == code && is_said, "{values}\n{}{}", run.stdout, run.stderr);
     };
     for ending in ["avsc", "proto", "json"] {
+        // One file for both sides would get a warning.
+        for side in ["1", "2"] {
+            folder.write(&format!("user{side}.{ending}"), folder.read(&format!("user.{ending}")));
+        }
         let own = format!("schemas: {{ a: {{ file: @.{ending} }} }}\n");
         says(&own, ["1", "2"], 1, "BACKWARD by the registry's default");
         says(&(own + "schemaRegistry: { config: { schema.compatibility.level: none } }"), ["1", "2"], 0, "");
         let user = |version: &str| {
             format!(
                 "schemas:\n  a: {{ file: @.{ending}, compatibility: NONE }}\n  \
-                 b: {{ file: user.{ending}, references: [{{ name: A, subject: a{version} }}] }}"
+                 b: {{ file: user@.{ending}, references: [{{ name: A, subject: a{version} }}] }}"
             )
         };
         says(&user(""), ["1", "2"], 1, "refuses the new schema of `b`");
