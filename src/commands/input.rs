@@ -220,16 +220,11 @@ pub(super) fn side_of(tree: Tree, input: &Input, findings: &mut Findings) -> Res
 
 /// Warns if both sides of a comparison have read a schema or query from the same file. An edit of that file is on both sides,
 /// so it looks like no change.
-pub(super) fn warn_of_shared_files<'a>(
-    old: impl IntoIterator<Item = &'a Side>,
-    new: impl IntoIterator<Item = &'a Side>,
-    output: &mut Output,
-) {
+pub(super) fn warn_of_shared_files(old: &Side, new: &Side, output: &mut Output) {
     let real_path = |file: &Arc<Source>| fs::canonicalize(&file.name).ok();
-    let old_paths: BTreeSet<_> = old.into_iter().flat_map(|side| side.files.values()).filter_map(real_path).collect();
+    let old_paths: BTreeSet<_> = old.files.values().filter_map(real_path).collect();
     let is_shared = |file: &&Arc<Source>| real_path(file).is_some_and(|path| old_paths.contains(&path));
-    let shared: BTreeSet<_> =
-        new.into_iter().flat_map(|side| side.files.values()).filter(is_shared).map(|file| &file.name).collect();
+    let shared: BTreeSet<_> = new.files.values().filter(is_shared).map(|file| &file.name).collect();
     let Some(first) = shared.first() else { return };
     let others =
         if shared.len() > 1 { format!(" and {}", counted(shared.len() - 1, "other file")) } else { String::new() };

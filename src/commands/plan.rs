@@ -119,7 +119,7 @@ fn change(args: &PlanChange, output: &mut Output) -> Result<(), Failure> {
     let (templates, exceptions) = (templates(&args.plan.templates, shared)?, exceptions::read(&args.plan.exceptions)?);
     let request = Request { templates: &templates, exceptions: &exceptions, accepted: &args.accept, cleans_up: false };
     let (old, new) = (side(&args.old)?, side(&args.new)?);
-    input::warn_of_shared_files([&old], [&new], output);
+    input::warn_of_shared_files(&old, &new, output);
     let old = stored::lean(&old, &templates, &exceptions);
     let new = stored::applicable(&new, &templates, &exceptions)?;
     write(plan::change(&old, &new, &request)?, &args.plan.output_dir, output)

@@ -31,7 +31,9 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
     let mut old = reader.read(&args.old, args.old_is, &mut findings)?;
     let mut new = reader.read(&args.new, args.new_is, &mut findings)?;
     output.warn(findings);
-    input::warn_of_shared_files(old.values_files(), new.values_files(), output);
+    if let (Some(old), Some(new)) = (old.values(), new.values()) {
+        input::warn_of_shared_files(old, new, output);
+    }
     complete_namespaces(&mut old.objects, &mut new.objects, &args.namespace);
     let (mut diff, unchecked) = assess(reader.without_marks(old.objects, &new.objects), new.objects, minor);
     let minds_unstaged = args.fail_on == FailOn::Unstaged;

@@ -25,8 +25,8 @@ pub struct Contents {
 
 impl Contents {
     /// Returns the values that were given as a file, with the files that they name.
-    pub fn values_files(&self) -> impl Iterator<Item = &crate::plan::Side> {
-        self.origins.values().filter_map(|origin| match origin {
+    pub fn values(&self) -> Option<&crate::plan::Side> {
+        self.origins.values().find_map(|origin| match origin {
             Rendered::Values(side) => Some(side.as_ref()),
             Rendered::Carried(_) => None,
         })
