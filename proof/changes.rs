@@ -241,8 +241,8 @@ fn text_of(file: &Path, start: &str) -> String {
 }
 
 fn java(release: &str, class: &str) -> Command {
-    let mut java = Command::new("java");
-    java.args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp"]).arg(jars(release).join("*")).arg(class);
+    let mut java = crate::java::command();
+    java.args(["-Xmx256m", "-cp"]).arg(jars(release).join("*")).arg(class);
     java.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
     java
 }

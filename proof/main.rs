@@ -26,6 +26,7 @@ mod differential;
 mod expressions;
 mod go;
 mod helm;
+mod java;
 mod kubeconform;
 mod links;
 mod long;

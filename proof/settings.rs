@@ -39,8 +39,8 @@ impl Servers {
     }
 
     fn java_of(&self, release: &'static str, class: &str) -> Command {
-        let mut java = Command::new("java");
-        java.args(["-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp"]).arg(jars(release).join("*"));
+        let mut java = crate::java::command();
+        java.args(["-Xmx256m", "-cp"]).arg(jars(release).join("*"));
         java.arg(class).current_dir(&self.folder.0);
         java
     }

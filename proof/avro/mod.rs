@@ -1,7 +1,6 @@
 //! kafka-verdict judges Avro schemas, and pairs of them, as Apache Avro does.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::sync::Arc;
 
 use kafka_verdict::schema::{Format, conflict, judge};
@@ -130,7 +129,7 @@ fn schemas_are_judged_as_avro_does() {
     let pairs: Vec<[String; 2]> = (0..PAIRS).map(pair).filter(is_settled).collect();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("proof/avro");
     let jars: PathBuf = dependencies("avro", &folder.join("pom.xml"), "jars", ("avro", AVRO));
-    let mut java = Command::new("java");
+    let mut java = crate::java::command();
     java.arg("-cp").arg(jars.join("*")).arg(folder.join("Avro.java"));
     let lines: String = pairs.iter().map(|[reader, writer]| format!("{reader}\t{writer}\n")).collect();
     let run = finish(java, lines.as_bytes());

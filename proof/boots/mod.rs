@@ -57,8 +57,8 @@ fn properties(example: &str) -> String {
 fn reasons(release: &str, files: &[PathBuf]) -> Vec<String> {
     let program = Path::new(env!("CARGO_MANIFEST_DIR")).join("proof/boots/Boots.java");
     let mut java = Command::new("unshare");
-    java.args(["--map-root-user", "--net", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh", "java", "-cp"]);
-    java.arg(jars(release).join("*")).arg(program).args(files);
+    java.args(["--map-root-user", "--net", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh", "java"]);
+    java.args(crate::java::OPTIONS.split(' ')).arg("-cp").arg(jars(release).join("*")).arg(program).args(files);
     let output = java.output().expect("unshare runs");
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
     let reasons: Vec<String> =

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use crate::real::build::cache::{Inputs, artefact};
 use crate::real::build::command::{command, run};
@@ -101,8 +100,8 @@ fn the_jars_link_against_each_supported_kafka() {
     let programs = programs();
     let pairs = programs.iter().flat_map(|program| KAFKAS.split(' ').map(move |kafka| (program, kafka)));
     let pairs: Vec<_> = pairs.filter(|(program, kafka)| minor(kafka) >= oldest(program)).collect();
-    let mut java = Command::new("java");
-    java.args(["-XX:TieredStopAtLevel=1", "-cp", &class_path(&folder, &asm())]).arg(project("proof/links/Links.java"));
+    let mut java = crate::java::command();
+    java.args(["-cp", &class_path(&folder, &asm())]).arg(project("proof/links/Links.java"));
     for (program, kafka) in &pairs {
         // The plugins' installer runs with the JDK alone.
         let libraries = if *program == "plugins" { Vec::new() } else { libraries(kafka) };

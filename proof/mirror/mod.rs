@@ -19,8 +19,8 @@ fn class_path(line: Line, jars: &[&str]) -> String {
 
 /// Runs a Java program, and compares the lines that begin with `seen:`. It prints those with `measured:`.
 fn sees(folder: &Folder, class_path: &str, arguments: &[&str], expected: &[&str]) {
-    let mut java = Command::new("java");
-    java.args(["-Xmx1200m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", class_path]);
+    let mut java = crate::java::command();
+    java.args(["-Xmx1200m", "-cp", class_path]);
     java.args(arguments).current_dir(&folder.0);
     let run = finish(java, b"");
     run.stdout.lines().filter(|line| line.starts_with("measured: ")).for_each(|line| eprintln!("{line}"));

@@ -49,7 +49,7 @@ pub fn dependencies(name: &str, pom: &Path, called: &str, (property, version): (
 }
 
 fn java(mode: &str) -> Command {
-    let mut java = Command::new("java");
+    let mut java = crate::java::command();
     java.arg(folder().join("Properties.java")).arg(mode).stderr(Stdio::null());
     java
 }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use super::site::{Process, SMALL_JAVA, Site};
+use super::site::{Process, Site, java_options};
 use crate::real::build::cache::{Inputs, artefact};
 use crate::real::build::command::{command, run};
 use crate::real::build::{Line, conda, libraries, main_class};
@@ -123,7 +123,7 @@ fn list_topics(site: &Site, user: &str, url: &str) -> Run {
     site.folder.write("client.properties", &config);
     let value = |start: &str| config.lines().find_map(|line| line.strip_prefix(start)).expect("it is printed");
     let mut java = site.command("java");
-    java.args(SMALL_JAVA.split(' ')).arg(value("# Start Java with "));
+    java.args(java_options().split(' ')).arg(value("# Start Java with "));
     java.arg("-cp").arg(libraries(Line::V8).expect("the jars are there"));
     java.arg(main_class(Line::V8, "kafka-topics").expect("the command is there"));
     java.args(["--list", "--command-config", "client.properties", "--bootstrap-server", value("bootstrap.servers=")]);
@@ -170,7 +170,7 @@ fn start_keycloak(site: &Site) -> Process {
         run(command("tar").args(["--strip-components=1", "-xzf"]).arg(&archive).current_dir(place), log)?;
         fs::remove_file(archive)?;
         run(
-            command("bin/kc.sh").args(["build", "--db", "dev-mem"]).env("JAVA_OPTS", SMALL_JAVA).current_dir(place),
+            command("bin/kc.sh").args(["build", "--db", "dev-mem"]).env("JAVA_OPTS", java_options()).current_dir(place),
             log,
         )
     });
@@ -183,7 +183,7 @@ fn start_keycloak(site: &Site) -> Process {
     site.folder.write("mounted/keycloak/ca.crt", pair.cert.pem());
     site.folder.write("keycloak.key", pair.signing_key.serialize_pem());
     let mut server = site.command("keycloak/bin/kc.sh");
-    server.args(["start", "--optimized", "--import-realm", "--cache", "local"]).env("JAVA_OPTS", SMALL_JAVA);
+    server.args(["start", "--optimized", "--import-realm", "--cache", "local"]).env("JAVA_OPTS", java_options());
     server.args(["--http-host", &site.address, "--hostname", &site.address]);
     server.args(["--https-certificate-file", &site.path("mounted/keycloak/ca.crt")]);
     server.args(["--https-certificate-key-file", &site.path("keycloak.key")]);

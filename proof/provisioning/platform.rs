@@ -229,9 +229,9 @@ status.storage.partitions=1
     }
 
     fn java(&self, jars: &str) -> Command {
-        let mut java = Command::new("java");
+        let mut java = crate::java::command();
         let libraries = libraries(self.line).expect("the jars are there");
-        java.args(["-Xmx700m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"]).arg(format!("{jars}{libraries}"));
+        java.args(["-Xmx700m", "-cp"]).arg(format!("{jars}{libraries}"));
         java
     }
 

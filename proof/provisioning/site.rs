@@ -16,8 +16,10 @@ use crate::real::build::{Line, libraries, main_class};
 use crate::support::binary::Folder;
 use crate::support::platform::{Objects, named};
 
-/// Processes of different namespaces have the same ids, and so would share a file of performance data.
-pub const SMALL_JAVA: &str = "-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData";
+/// Returns the options of each JVM of a site.
+pub fn java_options() -> String {
+    format!("-Xmx512m {}", crate::java::OPTIONS)
+}
 
 /// A loopback address to which the names of a platform lead, and a folder with its files.
 pub struct Site {
@@ -131,7 +133,8 @@ impl Site {
     fn write_commands(&self, pod: &str) {
         let jars = libraries(Line::V8).expect("the jars are there");
         let secrets = self.moved(pod, "-Dcpgen.secrets=/etc/cpgen/secrets");
-        let java = format!("java {SMALL_JAVA} $KAFKA_LOG4J_OPTS $KAFKA_OPTS {secrets} -cp \"$CLASSPATH:{jars}\"");
+        let options = java_options();
+        let java = format!("java {options} $KAFKA_LOG4J_OPTS $KAFKA_OPTS {secrets} -cp \"$CLASSPATH:{jars}\"");
         let class = |name: &'static str| (name, main_class(Line::V8, name).expect("the command is there"));
         for (name, main) in [class("kafka-storage"), class("kafka-server-start"), ("kafka-run-class", "")] {
             let file = format!("{pod}/bin/{name}");
