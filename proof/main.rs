@@ -26,6 +26,7 @@ mod differential;
 mod expressions;
 mod go;
 mod helm;
+mod hostile;
 mod java;
 mod kubeconform;
 mod links;
@@ -181,6 +182,7 @@ fn trials() -> Vec<Trial> {
         helm::trials(),
         builder::trials(),
         monitoring::trials(),
+        hostile::trials(),
         new_component::trials(),
         semver::trials(),
         long::trials(),

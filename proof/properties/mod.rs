@@ -13,6 +13,7 @@ use kafka_verdict::properties::read;
 use kafka_verdict::property::{Property, Server, Type, Version, all, judge};
 use kube_verdict::source::Severity;
 
+use crate::real::Scope;
 use crate::real::build::cache::{Inputs, artefact};
 use crate::real::build::command::{command, run};
 
@@ -104,7 +105,9 @@ const SILENT: [&str; 12] = [
 
 fn values_are_refused_where_kafka_refuses_them() {
     let (mut wrong, mut silent, mut total) = (Vec::new(), BTreeSet::new(), 0);
-    for release in RELEASES {
+    // In the gate, the newest release and every fifth before it judge values.
+    let stride = if Scope::is_long() { 1 } else { 5 };
+    for release in RELEASES.into_iter().rev().step_by(stride) {
         let version = Version::parse(release).expect("a version");
         let cases: Vec<(Server, &str, Property, String)> = SERVERS
             .iter()
@@ -134,7 +137,7 @@ fn values_are_refused_where_kafka_refuses_them() {
             }
         }
     }
-    assert!(total > 100_000, "{total} values only");
+    assert!(total > 100_000 / stride, "{total} values only");
     assert!(wrong.is_empty(), "{} of {total} answers differ:\n{}", wrong.len(), wrong.join("\n"));
     assert_eq!(silent.len(), SILENT.len(), "only {silent:?} are silent");
 }

@@ -44,10 +44,10 @@ trials![
     kafka_4_3_becomes_what_the_state_says,
     consumer_groups_of_kafka_4_3_are_measured,
     moves_of_a_drain_stall_no_write,
-    moves_for_more_replicas_stall_no_write,
-    replication_follows_the_brokers_of_kafka_4_3,
     no_job_waits_for_a_disk_that_fails;
     long:
+    moves_for_more_replicas_stall_no_write,
+    replication_follows_the_brokers_of_kafka_4_3,
     replication_follows_the_brokers_of_kafka_3_9,
     a_failed_disk_is_drained_or_refused,
     moves_in_kafka_3_9_stall_no_write,

@@ -876,7 +876,7 @@ fn texts() -> Vec<Field> {
     settings::fields().into_iter().filter(hostile).collect()
 }
 
-/// A field gets every n-th of its words. The gate sets `CPGEN_WORDS=all`, which takes four times as long.
+/// A field gets every n-th of its words. The long run sets `CPGEN_WORDS=all`, which takes four times as long.
 fn stride() -> usize {
     if std::env::var("CPGEN_WORDS").is_ok_and(|words| words == "all") { 1 } else { 4 }
 }
