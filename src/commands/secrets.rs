@@ -5,6 +5,7 @@ use kube_verdict::source::{Findings, visible};
 use super::render::judged;
 use super::{Failure, Output, exceptions, input};
 use crate::cli::Secrets;
+use crate::model::part::format::in_namespace;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::model::security::reading_users_once;
 use crate::model::{FORMATS, Values};
@@ -38,7 +39,7 @@ pub fn run(args: &Secrets, output: &mut Output) -> Result<(), Failure> {
     }
     output.messages.extend(report.notes.iter().map(|note| format!("note: {}\n", visible(note))));
     for component in reading_users_once(&values) {
-        let here = platform.namespace.as_ref().map(|name| format!(" -n {name}")).unwrap_or_default();
+        let here = in_namespace(platform.namespace.as_deref());
         output.messages.push_str(&format!(
             "note: {component} reads its HTTP users at its start. After you have removed a user or changed a password, run:\n  \
              kubectl rollout restart deployment,statefulset{here} -l {PLATFORM_LABEL}={},app.kubernetes.io/name={component}\n",

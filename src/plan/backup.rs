@@ -4,10 +4,10 @@ use kube_verdict::source::{Finding, Findings};
 
 use super::draft::{Draft, State, Style};
 use super::format::{Action, Restart};
-use super::page::in_namespace;
 use super::step::{Actions, Step};
 use super::{Request, Side, UNPLANNABLE, Written, only, stage_of};
 use crate::manifest::{Object, ObjectRef};
+use crate::model::part::format::in_namespace;
 use crate::model::resolved::TIERED_STORAGE;
 use crate::model::task::Task;
 

@@ -113,6 +113,7 @@ fn a_platform_that_cannot_migrate_gets_no_plan() {
     for (values, words) in [
         ("platform: { version: 7.9.2, metadata: kraft }", "so there is nothing to migrate"),
         ("platform: { version: 7.9.2 }", "orders-kafka-0 -- cat /var/lib/kafka/disk0/logs/meta.properties"),
+        ("platform: { version: 7.9.2 }\nnamespace: streaming", "`kubectl exec -n streaming orders-kafka-0 -- "),
         ("platform: { version: 7.6.0 }\nkraft: { clusterId: eojffXEiJXlsuG6QB6v77w }", "upgrade to 7.9 first"),
         (
             "platform: { version: 7.9.2 }\nkraft: { clusterId: eojffXEiJXlsuG6QB6v77w }\nkafka: { config: { \

@@ -52,6 +52,11 @@ pub fn release_name(text: &str) -> Result<(), FormatError> {
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 pub struct Namespace(#[schemars(regex(pattern = r"^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"))] pub String);
 
+/// Returns the flag of kubectl for a namespace: ` -n streaming`.
+pub(crate) fn in_namespace(name: Option<&str>) -> String {
+    name.map(|name| format!(" -n {name}")).unwrap_or_default()
+}
+
 /// The fix for a text that is not a DNS label (RFC 1123).
 pub const WRITE_LABEL: &str = "use at most 63 of a-z, 0-9 and -, beginning and ending with a letter or digit";
 

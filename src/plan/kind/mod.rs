@@ -17,6 +17,7 @@ use std::ops::Range;
 
 use super::draft::State;
 use crate::model::component::{provisioning, servers};
+use crate::model::part::format::in_namespace;
 
 /// Returns the sections of the components that are clients of Kafka, and last that of the Job.
 fn clients() -> impl Iterator<Item = &'static str> {
@@ -36,7 +37,7 @@ fn leftovers(state: &State, claims: &[String]) -> String {
     if claims.is_empty() {
         return String::new();
     }
-    let namespace = super::page::in_namespace(state.platform.namespace.as_deref());
+    let namespace = in_namespace(state.platform.namespace.as_deref());
     format!(
         "The PVCs stay. This deletes them with their data:\n\n```text\nkubectl delete pvc{namespace} {}\n```",
         claims.join(" ")

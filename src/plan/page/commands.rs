@@ -5,17 +5,13 @@ use std::path::Path;
 use kube_verdict::source::shell_word as word;
 
 use crate::manifest::{Object, ObjectRef};
+use crate::model::part::format::in_namespace;
 use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
 use crate::plan::Written;
 use crate::plan::format::{Action, Check, Edge};
 
 /// Succeeds in a pod whose ZooKeeper is in the quorum.
 const SERVES: &str = "exec 3<>/dev/tcp/127.0.0.1/2181 && echo srvr >&3 && [[ $(cat <&3) == *Mode:* ]]";
-
-/// Returns the flag of kubectl for a namespace: ` -n streaming`.
-pub(in crate::plan) fn in_namespace(name: Option<&str>) -> String {
-    name.map(|name| format!(" -n {name}")).unwrap_or_default()
-}
 
 /// Returns the hours that a rollout may take: ten minutes for each pod, and at least two hours.
 fn hours(name: &ObjectRef, objects: &[Object]) -> u64 {

@@ -12,7 +12,6 @@ use super::format::{Action, Edge, Plan, Restart, Rollback, Stage};
 use crate::values::{from_value, write};
 use changes::changes;
 use commands::commands;
-pub(super) use commands::in_namespace;
 
 /// The first line of each page.
 pub(super) const MARK: &str = "<!-- Written by `cpgen plan`, which replaces this file. -->\n";

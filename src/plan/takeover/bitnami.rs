@@ -6,12 +6,12 @@ use serde_json::{Value, json};
 
 use super::{START, TITLE, adopt, careful, finish, is_in_the_way, overlap, settings};
 use crate::manifest::{Object, ObjectRef};
+use crate::model::part::format::in_namespace;
 use crate::model::part::listener::Listener;
 use crate::model::task::Task;
 use crate::plan::draft::{Draft, PLAIN, State, Style};
 use crate::plan::format::{Action, Restart, revision};
 use crate::plan::kind::listeners::serves;
-use crate::plan::page::in_namespace;
 use crate::plan::step::{Actions, Back, Step};
 use crate::plan::{Request, Side, UNPLANNABLE, Written, actions, only};
 

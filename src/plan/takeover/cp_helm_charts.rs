@@ -13,6 +13,7 @@ use super::{START, TITLE, adopt, careful, finish, overlap, settings};
 use crate::manifest::json::text;
 use crate::manifest::{Object, ObjectRef, is_workload, labels_at, selects};
 use crate::model::component::zookeeper::CLIENT_PORT;
+use crate::model::part::format::in_namespace;
 use crate::model::part::image::Image;
 use crate::model::part::lines::{BRIDGE, Feature, Line};
 use crate::model::part::version::minor;
@@ -21,7 +22,6 @@ use crate::overview::{Requirement, referenced};
 use crate::passwords::{first_secret, looks_secret};
 use crate::plan::draft::{Draft, PLAIN, State, Style};
 use crate::plan::format::{Action, Check, Restart, fingerprint};
-use crate::plan::page::in_namespace;
 use crate::plan::step::{Actions, Back, Foreign, Step};
 use crate::plan::{Request, Side, Transition, UNPLANNABLE, Written, actions, of_id, only};
 

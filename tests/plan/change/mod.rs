@@ -151,6 +151,15 @@ fn only_the_stage_that_unregisters_brokers_lets_its_job_reach_the_controllers() 
 }
 
 #[test]
+fn the_overview_names_each_folder_of_a_rollback() {
+    let (folder, run) = plan("kafka: { replicas: 5 }", "{}", &[]);
+    assert_eq!(run.code, 0, "{}", run.stderr);
+    for overview in [&folder.read("plan/README.md"), &run.stderr] {
+        assert!(overview.contains("rollback-01-drain, then 00-current"), "{overview}");
+    }
+}
+
+#[test]
 fn commands_quote_the_folder() {
     let (folder, run) = plan("{}", "kafka: { replicas: 4 }", &["--output-dir", "my $plan"]);
     assert_eq!(run.code, 0, "{}", run.stderr);

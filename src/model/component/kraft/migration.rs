@@ -6,6 +6,7 @@ use serde_json::json;
 
 use super::step::Step;
 use crate::model::component::derived::{CLIENT, OPERATION, operation, program_login};
+use crate::model::part::format::in_namespace;
 use crate::model::part::secret::SecretKey;
 use crate::model::part::workload::Workload;
 use crate::model::resolved::{Context, Files, Instance, Kafka, Properties, env, unless_set};
@@ -94,7 +95,7 @@ fn check(context: &Context, findings: &mut Findings) {
         let sentence = "controllers need the cluster id that the brokers have";
         let broker = context.facts.brokers.as_ref().and_then(|kafka| kafka.hosts.first()?.split('.').next());
         let disk = values.kafka.storage.keys().next().map_or("", String::as_str);
-        let namespace = values.namespace.as_ref().map(|namespace| format!(" -n {}", namespace.0)).unwrap_or_default();
+        let namespace = in_namespace(values.namespace.as_ref().map(|namespace| namespace.0.as_str()));
         let fix = format!(
             "set it to the `cluster.id` that `kubectl exec{namespace} {} -- cat /var/lib/kafka/{disk}/logs/meta.properties` prints",
             broker.unwrap_or_default()
