@@ -66,7 +66,9 @@ pub fn tail(log: &Path) -> String {
 pub fn run(command: &mut Command) -> Result<String> {
     let output = command.stdin(Stdio::null()).output().with_context(|| format!("{command:?} does not start"))?;
     if !output.status.success() {
-        bail!("{command:?}: {}\n{}", output.status, String::from_utf8_lossy(&output.stderr).trim());
+        // `cpgen status` and `cpgen diff` give their reasons on standard output.
+        let [errors, text] = [&output.stderr, &output.stdout].map(|bytes| String::from_utf8_lossy(bytes));
+        bail!("{command:?}: {}\n{}", output.status, format!("{errors}{text}").trim());
     }
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
