@@ -55,8 +55,7 @@ fn culprit(pod: &Value) -> Option<&Value> {
 fn failure<'v>(pod: &Value, container: &'v Value) -> Option<&'v Value> {
     /// The kubelet may restart a container a moment before it reports the pod as unready.
     const DELAY_SECONDS: i64 = 10;
-    let readiness = items(&pod["status"], "conditions").find(|condition| condition["type"] == "Ready");
-    let unready_since = readiness.and_then(|condition| pod::seconds(text(condition, "/lastTransitionTime")));
+    let unready_since = pod::readiness_changed(pod);
     let started = pod::seconds(text(container, "/state/running/startedAt"));
     if started.is_some_and(|started| unready_since > Some(started + DELAY_SECONDS)) {
         return None;

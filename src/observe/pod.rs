@@ -64,6 +64,12 @@ pub fn is_ready(pod: &Value) -> bool {
     has(pod, "Ready") && !is_stopping(pod)
 }
 
+/// Returns when the pod last became Ready or unready.
+pub fn readiness_changed(pod: &Value) -> Option<i64> {
+    let readiness = items(&pod["status"], "conditions").find(|condition| condition["type"] == "Ready")?;
+    seconds(text(readiness, "/lastTransitionTime"))
+}
+
 /// True if the main container runs, as far as Kubernetes knows.
 pub fn is_running(pod: &Value) -> bool {
     let is_main = |status: &&Value| status["name"] == main(pod)["name"];

@@ -297,6 +297,21 @@ fn every_kind_has_a_fault_and_a_row_in_the_manual() {
 }
 
 #[test]
+fn a_topic_is_missing_only_if_its_component_was_ready_before_the_inspection() {
+    let mut site = Site::of(&format!("{KAFKA}{WATCHED}"));
+    site.inspects("state-missing", "kafka", "__consumer_offsets");
+    for (ready_since, code, first_kind) in
+        [("2999-01-01T00:00:00Z", 0, Value::Null), ("2020-01-01T00:00:00Z", 1, json!("state-missing"))]
+    {
+        for ordinal in 0..3 {
+            let pod = site.object(&format!("orders-kafka-{ordinal}"));
+            pod["status"]["conditions"][0]["lastTransitionTime"] = json!(ready_since);
+        }
+        assert_eq!(site.json(code)["problems"][0]["kind"], first_kind, "Ready since {ready_since}");
+    }
+}
+
+#[test]
 fn the_cluster_id_is_changed_only_if_all_disks_have_the_same_other_one() {
     let mut site = super::kafka();
     let log = |id: &str| format!("Invalid cluster.id in: /a. Expected A, but read {id}");

@@ -19,6 +19,9 @@ pub(super) const REPAIR: &str =
 /// Below so many bytes a second, a move hardly keeps up with the writes.
 const SLOWEST_THROTTLE: u64 = 100 * 1024;
 
+/// An inspection may have listed the topics so long before its end.
+const INSPECTION_SECONDS: i64 = 30;
+
 pub fn judge(observation: &Observation, inspections: &BTreeMap<String, Fact<Inspection>>, findings: &mut Findings) {
     if inspections.is_empty() {
         findings.skip(CHECK, NO_WATCHER);
@@ -28,7 +31,7 @@ pub fn judge(observation: &Observation, inspections: &BTreeMap<String, Fact<Insp
         inspection.unchecked.iter().for_each(|(check, reason)| findings.skip(check, reason));
         let log = format!("kubectl logs -n {} {watcher} --tail=50", observation.namespace);
         for found in &inspection.found {
-            let Some((is_broken, finding)) = worded(observation, found) else { continue };
+            let Some((is_broken, finding)) = worded(observation, found, inspection.time) else { continue };
             findings.add(is_broken, if finding.next.is_empty() { finding.next(&log) } else { finding });
         }
         for (kind, count) in &inspection.omitted {
@@ -45,8 +48,15 @@ pub fn lacking(observation: &Observation, inspections: &BTreeMap<String, Fact<In
     findings.problems.into_iter().filter(|problem| problem.kind == Kind::DeclaredMissing).collect()
 }
 
+/// True if a pod of the component has been Ready since before an inspection began.
+fn was_ready(observation: &Observation, component: &str, inspection_end: i64) -> bool {
+    let begin = inspection_end.saturating_sub(INSPECTION_SECONDS);
+    let mut ready = observation.servers().filter(|pod| pod::component(pod) == component && pod::is_ready(pod));
+    ready.any(|pod| pod::readiness_changed(pod).is_none_or(|since| since <= begin))
+}
+
 /// Returns a finding, and true if it is a problem. A newer watcher may have kinds that this cpgen lacks.
-fn worded(observation: &Observation, found: &Found) -> Option<(bool, Problem)> {
+fn worded(observation: &Observation, found: &Found, inspection_end: i64) -> Option<(bool, Problem)> {
     let Found { r#type, name, text, .. } = found;
     let kind = serde_json::from_value(Value::from(found.kind.as_str())).unwrap_or(Kind::DeclaredDiffers);
     let subject = if name == "*" { format!("every {type}") } else { format!("{type} {name}") };
@@ -59,9 +69,7 @@ fn worded(observation: &Observation, found: &Found) -> Option<(bool, Problem)> {
         Kind::DeclaredMissing if r#type == "user" => (true, drift("lacks its declared password or ACLs")),
         Kind::DeclaredMissing => (true, drift("declared, but missing")),
         // Until the component has started, nobody has created its topics.
-        Kind::StateMissing if !observation.servers().any(|pod| pod::component(pod) == r#type && pod::is_ready(pod)) => {
-            return None;
-        }
+        Kind::StateMissing if !was_ready(observation, r#type, inspection_end) => return None,
         Kind::StateMissing => {
             let problem =
                 Problem::new(kind, &format!("topic {name}"), format!("missing, and {type} keeps its state there"));

@@ -151,8 +151,7 @@ fn fault(observation: &Observation, service: &Value, workload: &Value) -> Option
 
 fn unpublished(observation: &Observation, service: &Value, slices: &[Value]) -> Option<String> {
     let is_settled = |pod: &&Value| {
-        let ready = items(&pod["status"], "conditions").find(|condition| condition["type"] == "Ready");
-        let since = ready.and_then(|condition| pod::seconds(text(condition, "/lastTransitionTime")));
+        let since = pod::readiness_changed(pod);
         pod::is_ready(pod) && since.is_some_and(|since| observation.time - since > PUBLISHING_SECONDS)
     };
     let is_new = pod::seconds(text(service, "/metadata/creationTimestamp"))? + PUBLISHING_SECONDS > observation.time;

@@ -22,7 +22,8 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 #[serde(default)]
 pub struct Inspection {
     format: u32,
-    time: i64,
+    /// When it ended.
+    pub time: i64,
     pub found: Vec<Found>,
     /// The number of further findings of each kind.
     pub omitted: BTreeMap<String, u64>,
