@@ -258,6 +258,7 @@ status.storage.partitions=1
 
     /// Repeats a command of Kafka until its output is right. Brokers learn of a change one after another, and any of them
     /// may answer.
+    #[track_caller]
     pub fn shows(&self, name: &str, args: &str, is_right: impl Fn(&str) -> bool) -> String {
         let end = Instant::now() + PATIENCE;
         loop {
@@ -294,7 +295,8 @@ status.storage.partitions=1
         tool.args(["--throughput", "-1"]);
         tool.args(["--producer.config", &self.path("client.properties")]);
         let run = finish(tool, b"");
-        assert_eq!(run.code, 0, "{}{}", run.stdout, run.stderr);
+        // The tool prints the exception of each failed write, and still exits with 0.
+        assert!(run.code == 0 && !run.stderr.contains("Exception"), "{}{:.5000}", run.stdout, run.stderr);
     }
 
     /// Writes the wanted state in two parts, beside a part of an older state.

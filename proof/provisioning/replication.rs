@@ -54,6 +54,12 @@ fn have(platform: &Platform, topics: &[&str], replicas: usize, minimum: u32) {
     });
 }
 
+/// Called between the stages too, so that a failure names the stage that lost records.
+#[track_caller]
+fn has_all_records(platform: &Platform) {
+    platform.shows("kafka-get-offsets", "--topic _schemas", |offsets| offsets == "_schemas:0:5000\n");
+}
+
 /// Lets one broker create its own topics, and creates those of other servers as these would.
 fn fill(platform: &Platform) {
     platform.shows("kafka-topics", "--list", |_| true);
@@ -72,6 +78,7 @@ pub fn one_broker_becomes_three_and_one_again(line: Line) {
     fill(&platform);
     platform.restart(3, "");
     have(&platform, &INTERNAL, 1, 1);
+    has_all_records(&platform);
     let up = plan(1, 3, &[]);
 
     let killed = job(&platform, &up, "02-more-replicas", SLOW);
@@ -92,6 +99,7 @@ pub fn one_broker_becomes_three_and_one_again(line: Line) {
     assert!(!log.contains(": replicas") && !log.contains("min.insync.replicas"), "{log}");
     platform.restart(3, "min.insync.replicas=2\n");
     have(&platform, &[&INTERNAL[..], &["__cpgen-operations"]].concat(), 3, 2);
+    has_all_records(&platform);
     platform.shows("kafka-configs", "--describe --entity-type topics", |all| !all.contains("throttled"));
 
     platform.must("kafka-configs", "--alter --entity-type brokers --entity-default --add-config min.insync.replicas=3");
@@ -103,6 +111,6 @@ pub fn one_broker_becomes_three_and_one_again(line: Line) {
     have(&platform, &INTERNAL, 3, 1);
     job(&platform, &down, "03-replication", FAST).ends(0);
     have(&platform, &INTERNAL, 1, 1);
-    platform.shows("kafka-get-offsets", "--topic _schemas", |offsets| offsets == "_schemas:0:5000\n");
+    has_all_records(&platform);
     platform.shows("kafka-consumer-groups", "--describe --group shop", |group| group.contains(" 4993 "));
 }
