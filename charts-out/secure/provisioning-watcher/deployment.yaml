@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "3ca5ffc504f761bfd225c87267ee1214"
+        cpgen.dev/config-checksum: "41d07d8a66b92cfcf9c72f8858ffe188"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

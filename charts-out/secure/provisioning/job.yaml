@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-6367552e0f
+  name: orders-provisioning-5abc2411c4
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: ab28c8d9fdace04b03048633f7cf5d26
+        cpgen.dev/config-checksum: ad26cbaca2819a43a06b28e32cb7638f
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "3a0b477d32c0e75d2abb1aa39805edd0"
+        cpgen.dev/config-checksum: cca4dc0c9eb08c7a2ac2b6eea4b1734d
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-008729f1e0
+  name: tweets-provisioning-57935c9896
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "6a48b963457cdd701ca4634fc464c8e4"
+        cpgen.dev/config-checksum: a64b08e88d7bbeab31cd704fb44891ae
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -96,7 +96,7 @@ public final class Scrubber {
         return masked.toString();
     }
 
-    private static BitSet secrets(String text) {
+    static BitSet secrets(CharSequence text) {
         BitSet kept = new BitSet();
         BitSet secrets = new BitSet();
         for (Pattern pattern : KEEP) {
@@ -117,9 +117,9 @@ public final class Scrubber {
     }
 
     /** Marks the value that begins at `start`, without its quotes, and returns its end. */
-    private static int markValue(String text, int start, BitSet secrets) {
+    private static int markValue(CharSequence text, int start, BitSet secrets) {
         int escapes = 0;
-        while (text.startsWith("\\", start + escapes)) escapes++;
+        while (start + escapes < text.length() && text.charAt(start + escapes) == '\\') escapes++;
         char open = start + escapes < text.length() ? text.charAt(start + escapes) : ' ';
         boolean isQuoted = open == '"' || open == '\'' || (open == '{' && escapes == 0);
         char close = open == '{' ? '}' : open;

@@ -3,7 +3,6 @@ package dev.cpgen.common;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.cpgen.provision.state.SecretFile;
@@ -12,7 +11,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,10 +58,37 @@ final class ScrubberTest {
     }
 
     @Test
-    void aLongLineTakesLinearTime() {
+    void theWorkGrowsLinearlyWithALine() {
         for (String part : List.of("password=", "://a:", "token=\"\\", "eyJ-", " ", "\\", "Invalid value ", "<a")) {
-            String line = part.repeat(200_000 / part.length());
-            assertTimeout(Duration.ofSeconds(20), () -> Scrubber.scrub(line), part);
+            int repeats = 2_000 / part.length();
+            long few = charactersRead(part.repeat(repeats));
+            long many = charactersRead(part.repeat(10 * repeats));
+            // More than tenfold, because a match near the end of a line has less left to read.
+            assertTrue(few < many && many <= 12 * few, "`" + part + "`: " + few + " reads, then " + many);
         }
+    }
+
+    private static long charactersRead(String line) {
+        var counted = new CharSequence() {
+            long reads;
+
+            @Override
+            public char charAt(int index) {
+                reads++;
+                return line.charAt(index);
+            }
+
+            @Override
+            public int length() {
+                return line.length();
+            }
+
+            @Override
+            public CharSequence subSequence(int start, int end) {
+                throw new UnsupportedOperationException("a part would not count its reads");
+            }
+        };
+        Scrubber.secrets(counted);
+        return counted.reads;
     }
 }
