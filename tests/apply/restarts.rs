@@ -55,6 +55,29 @@ fn a_missing_config_map_or_secret_stops_a_restart_that_does_not_repair_it() {
 }
 
 #[test]
+fn state_that_only_running_pods_still_have_stops_a_restart() {
+    let (lab, mut start) = lab(json!({ "provisioning": { "watcher": { "always": true } } }));
+    // The Deployments in memory start no pods.
+    let template = start.of_kind("Deployment").next().unwrap()["spec"]["template"].clone();
+    let name = json!({ "name": "orders-provisioning-watcher-a", "namespace": "streaming" });
+    let state = json!({ "name": template["spec"]["containers"][0]["name"], "ready": true, "state": { "running": {} } });
+    let status = json!({ "conditions": [{ "type": "Ready", "status": "True" }], "containerStatuses": [state] });
+    start.store(merged(&template, &json!({ "apiVersion": "v1", "kind": "Pod", "metadata": name, "status": status })));
+    let finding = |kind: &str, r#type: &str| {
+        let mut world = start.clone();
+        let found = json!({ "kind": kind, "type": r#type, "name": "__consumer_offsets", "text": "" });
+        world.kafka.as_mut().unwrap().found.push(found);
+        world
+    };
+    for mut world in [finding("state-missing", "kafka"), finding("state-expires", "topic")] {
+        let texts = ["topic __consumer_offsets", "risk[unhealthy]"];
+        assert_eq!(lab.ends(&mut world, "restart kafka", 1, &texts).writes, 0);
+        lab.ends(&mut world, "restart kafka --accept unhealthy", 0, &["complete"]);
+    }
+    lab.ends(&mut finding("declared-missing", "topic"), "restart kafka", 0, &["not healthy", "complete"]);
+}
+
+#[test]
 fn an_ephemeral_disk_with_the_only_copy_stops_a_restart() {
     let (lab, mut world) = lab(json!({ "kraft": { "storage": { "metadata": { "ephemeral": true } } } }));
     assert_eq!(

@@ -75,8 +75,12 @@ pub struct Health {
 
 impl Health {
     /// True if a restart can make things worse. It checks by itself which objects its pods need, but not the quotas.
+    /// State that a topic has lost is only in the memory of the running pods.
     pub fn forbids_restart(&self) -> bool {
-        let is_harmless = |problem: &Problem| problem.layer.is_outside_pods() && problem.kind != Kind::Quota;
+        let is_harmless = |problem: &Problem| {
+            problem.layer.is_outside_pods()
+                && !matches!(problem.kind, Kind::Quota | Kind::StateMissing | Kind::StateExpires)
+        };
         !self.findings.unknown.is_empty() || !self.findings.problems.iter().all(is_harmless)
     }
 

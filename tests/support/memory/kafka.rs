@@ -27,6 +27,8 @@ pub struct Kafka {
     pub started_with: &'static str,
     /// No command starts in this pod.
     pub closed: Option<&'static str>,
+    /// What the watcher has found.
+    pub found: Vec<Value>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -155,11 +157,14 @@ impl World {
         behind.retain(|_, steps| *steps > 0);
     }
 
-    /// Returns what survey.sh prints for these tasks.
+    /// Returns what survey.sh or watcher.sh prints for these arguments.
     pub(super) fn survey(&self, tasks: &[&str]) -> Option<String> {
         let kafka = self.kafka.as_ref()?;
         if tasks.is_empty() {
             return Some(kafka.started_with.to_owned());
+        }
+        if tasks[0] == "cpgen-findings.json" {
+            return Some(format!("0\n{}", json!({ "format": 1, "time": 0, "found": kafka.found })));
         }
         let pods = || self.of_kind("Pod").filter(|pod| is_ready(pod));
         let controllers: Vec<&str> = pods().filter(|pod| !is_broker(pod)).map(name).collect();
