@@ -125,7 +125,7 @@ impl<'a> Client<'a> {
 
     fn java(&self) -> Result<Command> {
         let mut command = self.cluster.outside();
-        command.args(["java", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]);
+        command.args(["java", "-Xmx128m"]).args(crate::java::OPTIONS.split(' '));
         command.arg("-cp").arg(build::libraries(self.line)?);
         Ok(command)
     }
