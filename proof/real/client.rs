@@ -187,9 +187,13 @@ impl<'a> Client<'a> {
     pub fn missing(&self, topic: &str, wanted: &BTreeSet<String>) -> Result<usize> {
         // A group that has read before would begin at its offsets.
         static READS: AtomicU32 = AtomicU32::new(1);
-        let group = format!("reader-{topic}-{}", READS.fetch_add(1, Ordering::Relaxed));
+        self.missing_for(&format!("reader-{topic}-{}", READS.fetch_add(1, Ordering::Relaxed)), topic, wanted)
+    }
+
+    /// As [`Client::missing`], with this consumer group.
+    pub fn missing_for(&self, group: &str, topic: &str, wanted: &BTreeSet<String>) -> Result<usize> {
         let mut command = self.command("kafka-verifiable-consumer")?;
-        command.args(["--bootstrap-server", &self.bootstrap, "--topic", topic, "--group-id", &group, "--verbose"]);
+        command.args(["--bootstrap-server", &self.bootstrap, "--topic", topic, "--group-id", group, "--verbose"]);
         command.args(["--reset-policy", "earliest"]);
         if let Some(settings) = &self.settings {
             command.arg(build::settings_flag(self.line, "consumer")).arg(&settings.file);

@@ -245,13 +245,7 @@ fn two_disks_of_controllers(stand: &mut Stand) -> Result<String> {
     let outside = Client::outside(&stand.cluster, &platform, line(&platform))?;
     outside.make_topic("remembered", 3, 3)?;
     let victims: Vec<String> = (0..2).map(|number| format!("{}-kraft-{number}", platform.name)).collect();
-    for victim in &victims {
-        let folder = disk_of(stand, &namespace, &format!("metadata-{victim}"))?;
-        fs::rename(folder.join("logs"), folder.join("lost"))?;
-    }
-    let names: Vec<&str> = victims.iter().map(String::as_str).collect();
-    let delete = [&["delete", "pods", "-n", &namespace, "--timeout=300s"], &names[..]].concat();
-    stand.cluster.ask(&delete)?;
+    empty_controllers(stand, &platform, &[0, 1])?;
     for victim in &victims {
         wait("word for the operator", Duration::from_secs(120), || {
             let log = stand.cluster.ask(&["logs", "-n", &namespace, victim])?;
@@ -276,6 +270,20 @@ fn two_disks_of_controllers(stand: &mut Stand) -> Result<String> {
     let sent = outside.produce("remembered", Some(1_000), None, "")?.finish()?;
     ensure!(sent.values.len() == 1_000, "{} of 1000 records acknowledged", sent.values.len());
     Ok("both waited and said so; one joined on demand, the other followed; topics and records intact".to_string())
+}
+
+/// Empties the disks of these controllers, which start again.
+pub fn empty_controllers(stand: &Stand, platform: &Platform, ordinals: &[usize]) -> Result<()> {
+    let victims: Vec<String> = ordinals.iter().map(|ordinal| format!("{}-kraft-{ordinal}", platform.name)).collect();
+    let folder = |victim: &String| disk_of(stand, &platform.namespace, &format!("metadata-{victim}"));
+    let folders = victims.iter().map(folder).collect::<Result<Vec<_>>>()?;
+    // The processes still write to their files.
+    folders.iter().try_for_each(|folder| fs::rename(folder.join("logs"), folder.join("lost")))?;
+    let names: Vec<&str> = victims.iter().map(String::as_str).collect();
+    let delete = ["delete", "pods", "-n", &platform.namespace, "--timeout=300s"];
+    stand.cluster.ask(&[&delete[..], &names].concat())?;
+    folders.iter().try_for_each(|folder| fs::remove_dir_all(folder.join("lost")))?;
+    Ok(())
 }
 
 /// Returns the directory with the files of a claim.

@@ -1,14 +1,13 @@
 //! Controllers join and leave a quorum that can change, and lose their disks, while a producer works.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
 use super::booting::{BOOT, of};
-use super::failing::{disk_of, under_load};
+use super::failing::{empty_controllers, under_load};
 use super::migrating::Plan;
 use super::{Case, Shape, Shared, When};
 use crate::real::applier::Applier;
@@ -95,7 +94,7 @@ fn convert(stand: &Stand, platform: &Platform) -> Result<()> {
 
 /// Two of three controllers lose their disks, which leaves none that leads. What the documentation says brings them back.
 fn most_disks(stand: &Stand, platform: &Platform) -> Result<()> {
-    empty(stand, platform, &[0, 1])?;
+    empty_controllers(stand, platform, &[0, 1])?;
     let pod = |ordinal: u32| {
         let wanted = format!("{}-kraft-{ordinal}", platform.name);
         let pods = platform.pods(&stand.cluster, "kraft")?;
@@ -171,24 +170,10 @@ fn members(stand: &Stand, platform: &Platform, count: usize) -> Result<BTreeMap<
     })
 }
 
-/// Empties the disks of these controllers, which start again.
-fn empty(stand: &Stand, platform: &Platform, ordinals: &[usize]) -> Result<()> {
-    let victims: Vec<String> = ordinals.iter().map(|ordinal| format!("{}-kraft-{ordinal}", platform.name)).collect();
-    let folder = |victim: &String| disk_of(stand, &platform.namespace, &format!("metadata-{victim}"));
-    let folders = victims.iter().map(folder).collect::<Result<Vec<_>>>()?;
-    // The processes still write to their files.
-    folders.iter().try_for_each(|folder| fs::rename(folder.join("logs"), folder.join("lost")))?;
-    let names: Vec<&str> = victims.iter().map(String::as_str).collect();
-    let delete = ["delete", "pods", "-n", &platform.namespace, "--timeout=300s"];
-    stand.cluster.ask(&[&delete[..], &names].concat())?;
-    folders.iter().try_for_each(|folder| fs::remove_dir_all(folder.join("lost")))?;
-    Ok(())
-}
-
 /// Empties the disk of one of `count` controllers, and waits until it is a member with the new one.
 fn lose(stand: &Stand, platform: &Platform, ordinal: usize, count: usize) -> Result<()> {
     let before = members(stand, platform, count)?;
-    empty(stand, platform, &[ordinal])?;
+    empty_controllers(stand, platform, &[ordinal])?;
     wait("a member with a new disk", Duration::from_secs(180), || {
         let now = members(stand, platform, count)?;
         let changed = now.iter().filter(|(id, directory)| before.get(*id) != Some(directory)).count();

@@ -49,7 +49,7 @@ const BROKER: &[&str] = &[
 const MONITOR: Expected = (
     "monitoring",
     &[
-        "kminion_kafka_consumer_group_topic_lag{group_id=\"reader-watched-100\",topic_name=\"watched\"} 0",
+        "kminion_kafka_consumer_group_topic_lag{group_id=\"reader-watched\",topic_name=\"watched\"} 0",
         "kminion_end_to_end_messages_received_total{partition_id=\"2\"}",
     ],
     300,
@@ -94,7 +94,7 @@ fn scrape(stand: &mut Stand, wanted: fn(&Stand) -> Platform, expected: &[Expecte
     let client = Client::inside(&stand.cluster, &platform, line(&platform))?;
     client.make_topic("watched", 6, 3)?;
     let sent = client.produce("watched", Some(100), None, "")?.finish()?;
-    ensure!(client.missing("watched", &sent.values)? == 0, "records are lost");
+    ensure!(client.missing_for("reader-watched", "watched", &sent.values)? == 0, "records are lost");
     let mut said = Vec::new();
     for (component, names, limit) in expected {
         let pods = platform.pods(&stand.cluster, component)?;
