@@ -50,6 +50,10 @@ const ROLL: u64 = 900;
 /// missed. So it catches up in about one second per second of absence.
 const RATE: &str = "leader.replication.throttled.rate=28000";
 
+/// The change that rolls the brokers. A leader checks its throttle before a fetch, so without this limit a returning
+/// broker gets all that it has missed in its first one.
+const CHANGE: [&str; 2] = ["--set-string", "kafka.config.replica\\.fetch\\.response\\.max\\.bytes=8192"];
+
 /// The under-replicated partitions of the whole cluster over time.
 pub struct Replication {
     samples: Arc<Mutex<Vec<(Instant, usize)>>>,
@@ -202,8 +206,7 @@ fn rolls(stand: &mut Stand, wanted: fn(&Stand) -> Platform) -> Result<String> {
     let wanted = wanted(stand);
     let bare = stand.platform(wanted)?;
     let platform = monitored(&stand.cluster, &bare)?;
-    let change = ["--set-string", "kafka.config.log\\.retention\\.hours=100"];
-    let changed = platform.with(&change);
+    let changed = platform.with(&CHANGE);
     let prometheus = Prometheus::start(&stand.cluster, &platform)?;
     let roll = roll(stand, &platform, &changed, "rolled")?;
     prometheus.was_quiet()?;
@@ -214,7 +217,7 @@ fn rolls(stand: &mut Stand, wanted: fn(&Stand) -> Platform) -> Result<String> {
     ensure!(roll.early.is_empty(), "{:?} went down while partitions were under-replicated", roll.early);
     // Restarts in earlier cases do not count.
     ensure!(roll.restarts.is_empty(), "{:?} restarted", roll.restarts);
-    stand.changed_to(bare.with(&change));
+    stand.changed_to(bare.with(&CHANGE));
     Ok(format!(
         "rolled in {:.0} s; {} records acknowledged, none lost, none failed; longest silence {:.1} s",
         roll.seconds,
@@ -229,7 +232,7 @@ fn control(stand: &mut Stand) -> Result<String> {
     let bare = kraft(stand).with(&["--set", "kafka.rollGate.enabled=false"]);
     let platform = stand.platform(bare)?;
     platform.wait(&stand.cluster, BOOT)?;
-    let changed = platform.with(&["--set-string", "kafka.config.log\\.retention\\.hours=100"]);
+    let changed = platform.with(&CHANGE);
     let result = roll(stand, &platform, &changed, "rolled-bare");
     stand.clear()?;
     let roll = result?;
