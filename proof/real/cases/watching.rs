@@ -155,7 +155,7 @@ fn ask_everything(stand: &Stand, platform: &Platform) -> Result<(usize, f64)> {
     for name in platform.show(&["dashboards"])?.lines() {
         collect(&serde_json::from_str(&platform.show(&["dashboards", name])?)?, &mut queries);
     }
-    let selector = Regex::new(r"[a-z0-9_:]+\{[^}]*\}")?;
+    let selector = Regex::new(r#"[a-z0-9_:]+\{(?:"[^"]*"|[^}"])*\}"#)?;
     let selectors: BTreeSet<&str> =
         queries.iter().flat_map(|query| selector.find_iter(query)).map(|found| found.as_str()).collect();
     // The recorder has no exporter.
