@@ -406,7 +406,7 @@ kraft:
       # Use an emptyDir instead of a PVC. All data is lost when the pod is deleted.
       ephemeral: false
   # Protects the metadata of the cluster. A controller with an empty disk waits while other nodes hold metadata
-  # and no controller leads; its log says how to continue.
+  # and no controller leads a majority; its log says how to continue.
   formatGuard:
     # Turn this protection on. `false`: controllers format an empty disk at once.
     enabled: true

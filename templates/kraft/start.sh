@@ -5,20 +5,31 @@ trap 'exit 143' TERM
 set -eu
 . /etc/cpgen/config/node.sh
 
-# orphans: prints who holds metadata while no controller leads; nothing where an empty disk does no harm. Without a
-# leader empty disks would be a majority soon, elect one of them, and everything that others hold would be forgotten.
+# orphans: prints who holds metadata, unless an empty disk does no harm: a controller leads, and those without metadata are no
+# majority. Such a majority could elect one of its own, and everything that others hold would be forgotten. A leader alone proves
+# nothing: it stays in office for seconds after it has lost its majority, and before Kafka 3.7 for ever.
 orphans() {
-  local peer host leader offset found=
+  local peer host leader offset voters=0 holders=0 is_led='' found=''
+  # Without a leader, the offset in raft-metrics is 0 after a restart.
+  local end=kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0
   while read -r peer; do
-    leader=$(value "${peer%:*}" kafka.server:type=raft-metrics current-leader) || continue
-    [ "$leader" -lt 0 ] || return 0
+    host=${peer%:*} voters=$((voters + 1))
+    if offset=$(value "$host" "$end"); then
+      [ "$offset" -gt 0 ] || continue
+      found+=" $host (up to offset $offset)"
+      ! leader=$(value "$host" kafka.server:type=raft-metrics current-leader) || [ "$leader" -lt 0 ] || is_led=1
+    else
+      # It may run without Jolokia. One that waits here has its port closed.
+      is_open "$host" "${peer##*:}" || continue
+    fi
+    holders=$((holders + 1))
   done <"$live/quorum"
+  [ -z "$is_led" ] || [ $((2 * holders)) -lt "$voters" ] || return 0
   while read -r peer; do
     host=${peer%:*}
-    # Without a leader, the offset in raft-metrics is 0 after a restart.
-    offset=$(value "$host" kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0) || continue
+    offset=$(value "$host" "$end") || continue
     [ "$offset" -le 0 ] || found+=" $host (up to offset $offset)"
-  done < <(cat "$live/quorum" "$live/brokers")
+  done <"$live/brokers"
   echo "$found"
 }
 
@@ -28,7 +39,7 @@ if [ -n "${CPGEN_JOLOKIA_PORT:-}" ] && [ -f "$config/jolokia.sh" ] && ! is_forma
   said=
   while found=$(orphans) && [ -n "$found" ] && [ ! -e /tmp/format ]; do
     if [ "$said" != "$found" ]; then
-      echo "waiting: this controller's disk is empty, no controller leads, and metadata is held by$found."
+      echo "waiting: this controller's disk is empty, no controller leads a majority, and metadata is held by$found."
       echo "Bring back the disks of the other controllers. Where they are lost for good, let ONE empty controller join"
       echo "those that hold metadata: kubectl exec $HOSTNAME -- touch /tmp/format; the others follow by themselves."
       said=$found

@@ -2,6 +2,7 @@
 //! is ready. The paths of the pod are below a folder of the test.
 
 mod disks;
+mod empty_controller;
 mod gates;
 mod removal;
 mod shared;
@@ -319,66 +320,6 @@ fn sigterm_ends_a_script_that_waits() {
     // SAFETY: nobody has waited for this child process yet.
     unsafe { libc::kill(waiting.id() as i32, libc::SIGTERM) };
     assert_eq!(waiting.wait().unwrap().code(), Some(143));
-}
-
-/// Answers as the Jolokia of a controller or broker that knows this leader, and whose metadata ends at this offset.
-fn node(host: &str, port: u16, leader: i64, offset: i64) {
-    let listener = TcpListener::bind((host, port)).unwrap();
-    thread::spawn(move || {
-        for mut stream in listener.incoming().map_while(Result::ok) {
-            let request = BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty());
-            let head: Vec<String> = request.collect();
-            let number = if head[0].contains("/current-leader ") { leader } else { offset };
-            let _ = write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{\"request\":{{}},\"value\":{number},\"status\":200}}");
-        }
-    });
-}
-
-#[test]
-fn a_new_cluster_never_replaces_one_that_exists() {
-    const EMPTY: Option<(i64, i64)> = Some((-1, 0));
-    const HOLDS: Option<(i64, i64)> = Some((-1, 7));
-    let holds = "127.0.0.2 holds metadata up to offset 7";
-    // The ordinal of the pod, the two other controllers, a broker, and what keeps the pod from a new cluster. `None` does not
-    // answer.
-    for (ordinal, others, broker, obstacle) in [
-        (0, [EMPTY, EMPTY], EMPTY, Ok("--standalone")),
-        (0, [EMPTY, EMPTY], None, Ok("--standalone")),
-        (0, [EMPTY, Some((9991, 7))], None, Ok("--no-initial-controllers")),
-        (0, [None, Some((9991, 7))], None, Ok("--no-initial-controllers")),
-        (0, [EMPTY, None], EMPTY, Err("127.0.0.2 does not answer")),
-        (0, [EMPTY, HOLDS], EMPTY, Err(holds)),
-        (0, [EMPTY, EMPTY], HOLDS, Err("127.0.0.3 holds metadata up to offset 7")),
-        (1, [None, HOLDS], None, Ok("--no-initial-controllers")),
-    ] {
-        let pod = Pod::new();
-        let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-        for (host, answer) in ["127.0.0.1", "127.0.0.2", "127.0.0.3"].iter().zip([others[0], others[1], broker]) {
-            answer.into_iter().for_each(|(leader, offset)| node(host, port, leader, offset));
-        }
-        pod.0.write("etc/config/controller.properties", "a=1\n");
-        pod.0.write("etc/live/quorum", format!("orders-kraft-{ordinal}.h:9093\n127.0.0.1:9093\n127.0.0.2:9093\n"));
-        pod.0.write("etc/live/brokers", "127.0.0.3:9092\n");
-        pod.0.write("bin/kafka-storage", "#!/bin/bash\necho \"$3\"\n");
-        pod.0.write("bin/kafka-server-start", "#!/bin/bash\n");
-        Command::new("chmod").args(["-R", "+x", "bin"]).current_dir(&pod.0.0).status().unwrap();
-        let (port, name) = (port.to_string(), format!("orders-kraft-{ordinal}"));
-        let env = [("CPGEN_JOLOKIA_PORT", port.as_str()), ("HOSTNAME", &name), ("CPGEN_CLUSTER_ID", "c")];
-        let mut start = pod.bash(&["kraft/start-dynamic.sh"], &env).spawn().unwrap();
-        let mut lines = BufReader::new(start.stdout.take().unwrap()).lines().map_while(Result::ok);
-        let first = lines.next().unwrap();
-        match obstacle {
-            Ok(member) => assert_eq!(first, member, "{ordinal} {others:?} {broker:?}"),
-            Err(reason) => {
-                assert!(first.starts_with("waiting: "), "{others:?} {broker:?}: {first}");
-                assert_eq!(lines.next().unwrap(), reason);
-                // The operator decides.
-                pod.0.write("tmp/format", "");
-                assert_eq!(lines.last().unwrap(), "--standalone");
-            }
-        }
-        assert!(start.wait().unwrap().success());
-    }
 }
 
 /// The metrics that scripts read.

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: eec3edb39cb1457359c0e6c271ed5684
+        cpgen.dev/config-checksum: "972d7a16cf9856d81ee7aed3f4d81e61"
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

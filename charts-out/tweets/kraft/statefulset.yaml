@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: d1c8f8c6fa7bf6b8e6bfcb208244e106
+        cpgen.dev/config-checksum: fd6bfcf60fe38752c4c5c4e9bb33ae07
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false

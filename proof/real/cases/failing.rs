@@ -244,13 +244,12 @@ fn two_disks_of_controllers(stand: &mut Stand) -> Result<String> {
     let namespace = platform.namespace.clone();
     let outside = Client::outside(&stand.cluster, &platform, line(&platform))?;
     outside.make_topic("remembered", 3, 3)?;
-    let victims: Vec<String> = (0..2).map(|number| format!("{}-kraft-{number}", platform.name)).collect();
-    empty_controllers(stand, &platform, &[0, 1])?;
+    let victims = empty_controllers(stand, &platform, &[0, 1])?;
     for victim in &victims {
         wait("word for the operator", Duration::from_secs(120), || {
             let log = stand.cluster.ask(&["logs", "-n", &namespace, victim])?;
             ensure!(
-                log.contains("disk is empty, no controller leads, and metadata is held by"),
+                log.contains("disk is empty, no controller leads a majority, and metadata is held by"),
                 "{victim} says {log:?}"
             );
             Ok(())
@@ -272,8 +271,8 @@ fn two_disks_of_controllers(stand: &mut Stand) -> Result<String> {
     Ok("both waited and said so; one joined on demand, the other followed; topics and records intact".to_string())
 }
 
-/// Empties the disks of these controllers, which start again.
-pub fn empty_controllers(stand: &Stand, platform: &Platform, ordinals: &[usize]) -> Result<()> {
+/// Empties the disks of these controllers, which start again. Returns the names of their pods.
+pub fn empty_controllers(stand: &Stand, platform: &Platform, ordinals: &[usize]) -> Result<Vec<String>> {
     let victims: Vec<String> = ordinals.iter().map(|ordinal| format!("{}-kraft-{ordinal}", platform.name)).collect();
     let folder = |victim: &String| disk_of(stand, &platform.namespace, &format!("metadata-{victim}"));
     let folders = victims.iter().map(folder).collect::<Result<Vec<_>>>()?;
@@ -283,7 +282,7 @@ pub fn empty_controllers(stand: &Stand, platform: &Platform, ordinals: &[usize])
     let delete = ["delete", "pods", "-n", &platform.namespace, "--timeout=300s"];
     stand.cluster.ask(&[&delete[..], &names].concat())?;
     folders.iter().try_for_each(|folder| fs::remove_dir_all(folder.join("lost")))?;
-    Ok(())
+    Ok(victims)
 }
 
 /// Returns the directory with the files of a claim.

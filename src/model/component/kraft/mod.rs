@@ -72,14 +72,14 @@ component! {
     /// The disk of each controller.
     storage: Storage = Storage::default(),
     /// Protects the metadata of the cluster. A controller with an empty disk waits while other nodes hold metadata and
-    /// no controller leads; its log says how to continue.
+    /// no controller leads a majority; its log says how to continue.
     format_guard: FormatGuard = FormatGuard::default(),
     /// How the StatefulSet starts and replaces pods.
     rollout: Rollout = Rollout::default(),
 }
 
-/// A controller with an empty disk waits while other nodes hold metadata and no controller leads. Otherwise a majority
-/// of controllers with empty disks could elect a leader, and the cluster would lose all metadata.
+/// A controller with an empty disk waits while other nodes hold metadata and no controller leads a majority. Otherwise
+/// controllers with empty disks could elect a leader, and the cluster would lose all metadata.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct FormatGuard {
