@@ -3,4 +3,4 @@
 mod diff;
 mod restarts;
 mod review;
-mod risks;
+pub mod risks;

@@ -14,14 +14,18 @@ fn risks(folder: &Folder, old: &str, new: &str) -> Vec<(String, String)> {
     risks.map(|risk| (risk["rule"].as_str().unwrap().to_owned(), risk["message"].to_string())).collect()
 }
 
+/// Returns the file for values that are written on one line.
+pub fn file(line: &str) -> String {
+    format!("name: orders\n{}\n", line.replace("; ", "\n"))
+}
+
 /// Compares two values files, which are written on one line.
 fn between(old: &str, new: &str) -> Vec<(String, String)> {
-    let file = |text: &str| format!("name: orders\n{}\n", text.replace("; ", "\n"));
     risks(&Folder::with(&[("old.yaml", &file(old)), ("new.yaml", &file(new))]), "old.yaml", "new.yaml")
 }
 
 /// The old values, the new values, the rules, and a part of the sentence. A `; ` separates lines.
-const RISKS: &[(&str, &str, &str, &str)] = &[
+pub const RISKS: &[(&str, &str, &str, &str)] = &[
     ("platform: { version: 7.9.2 }", "platform: { version: 8.3.0 }", "metadata-store", "from ZooKeeper to new KRaft"),
     (
         "platform: { version: 7.9.2 }",
@@ -286,21 +290,6 @@ fn changes_that_harm_are_named() {
             found.iter().any(|(_, sentence)| sentence.contains(part)) && others.is_empty() && has_all,
             "{old} -> {new}: {found:#?}"
         );
-    }
-}
-
-/// The checksum of a key is that of the risk's sentence, so a reworded sentence would void keys that wait in pull requests.
-#[test]
-fn the_keys_that_a_release_has_printed_stay_valid() {
-    let recorded = std::fs::read_to_string(project("tests/releases/6764a5bd/keys.tsv")).unwrap();
-    assert!(recorded.lines().count() > 50);
-    for line in recorded.lines() {
-        let [keys, old, new] = Vec::from_iter(line.split('\t'))[..] else { panic!("{line}") };
-        let file = |text: &str| format!("name: orders\n{}\n", text.replace("; ", "\n"));
-        let folder = Folder::with(&[("old.yaml", &file(old)), ("new.yaml", &file(new))]);
-        let report =
-            folder.run(&["diff", "old.yaml", "new.yaml", "--namespace", "kafka", "--fail-on", "unstaged"]).stdout;
-        keys.split(' ').for_each(|key| assert!(report.contains(&format!("  {key}: ")), "{key} is void: {line}"));
     }
 }
 

@@ -1,5 +1,6 @@
 //! What worked with a release keeps working. Each release has a folder here: see `docs/contributing/release.md`.
 
+mod keys;
 mod names;
 mod programs;
 mod reexported;

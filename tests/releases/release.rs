@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::LazyLock;
 
-use super::names;
+use super::{keys, names};
 use crate::support::binary::{Folder, finish, project};
 
 /// The list of all releases, oldest first.
@@ -29,8 +29,8 @@ fn listed() -> Vec<String> {
     list.lines().filter_map(|line| Some(line.strip_prefix("#[path = \"")?.split_once('/')?.0.to_owned())).collect()
 }
 
-/// Writes the manifests and names of a release, with this build or `CPGEN_BINARY`. A new release starts with the inputs
-/// of the last one.
+/// Writes the manifests, names and keys of a release, with this build or `CPGEN_BINARY`. A new release starts with the
+/// inputs of the last one.
 fn record(release: &str) {
     let home = project("tests/releases").join(release);
     let earlier = listed();
@@ -50,6 +50,7 @@ fn record(release: &str) {
         fs::write(home.join(path), manifests).unwrap();
     }
     fs::write(home.join("names.txt"), names::write(&names::all(&session))).unwrap();
+    fs::write(home.join("keys.tsv"), keys::table(&session)).unwrap();
 }
 
 fn copy(release: &str, target: &Path) {
