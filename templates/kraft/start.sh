@@ -14,15 +14,11 @@ orphans() {
   local end=kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0
   while read -r peer; do
     host=${peer%:*} voters=$((voters + 1))
-    if offset=$(value "$host" "$end"); then
-      [ "$offset" -gt 0 ] || continue
-      found+=" $host (up to offset $offset)"
-      ! leader=$(value "$host" kafka.server:type=raft-metrics current-leader) || [ "$leader" -lt 0 ] || is_led=1
-    else
-      # It may run without Jolokia. One that waits here has its port closed.
-      is_open "$host" "${peer##*:}" || continue
-    fi
-    holders=$((holders + 1))
+    # An open port proves nothing: the proxy of a mesh accepts every connection.
+    offset=$(value "$host" "$end") || continue
+    [ "$offset" -gt 0 ] || continue
+    holders=$((holders + 1)) found+=" $host (up to offset $offset)"
+    ! leader=$(value "$host" kafka.server:type=raft-metrics current-leader) || [ "$leader" -lt 0 ] || is_led=1
   done <"$live/quorum"
   [ -z "$is_led" ] || [ $((2 * holders)) -lt "$voters" ] || return 0
   while read -r peer; do

@@ -12,12 +12,10 @@ use crate::scripts::Pod;
 enum Peer {
     /// Kafka does not run there. That is also how a controller looks that waits in its start script.
     Down,
-    WithoutJolokia,
+    /// Kafka does not run there, but the proxy of a mesh accepts connections.
+    DownBehindProxy,
     /// It knows this leader, and its metadata ends at this offset.
-    Says {
-        leader: i64,
-        offset: i64,
-    },
+    Says { leader: i64, offset: i64 },
 }
 
 const EMPTY: Peer = Peer::Says { leader: -1, offset: 0 };
@@ -29,7 +27,7 @@ impl Peer {
     fn run(self, host: &str, jolokia_port: u16) -> String {
         let port = match self {
             Peer::Down => 1,
-            Peer::WithoutJolokia => serve(host, 0, |_| 0),
+            Peer::DownBehindProxy => serve(host, 0, |_| 0),
             Peer::Says { leader, offset } => {
                 serve(host, jolokia_port, move |path| if path.contains("/current-leader ") { leader } else { offset })
             }
@@ -62,7 +60,9 @@ fn start(script: &str, ordinal: u32, controllers: &[Peer], broker: Peer) -> (Pod
     let name = format!("orders-kraft-{ordinal}");
     pod.0.write("etc/config/controller.properties", "a=1\n");
     pod.0.write("etc/live/brokers", addresses.pop().unwrap());
-    pod.0.write("etc/live/quorum", format!("{name}.invalid:9093\n{}", addresses.concat()));
+    // The script for a dynamic quorum skips its own name. The other one asks its own address, where nothing listens yet.
+    let own = if script.contains("dynamic") { format!("{name}.h") } else { "127.0.0.100".to_owned() };
+    pod.0.write("etc/live/quorum", format!("{own}:9093\n{}", addresses.concat()));
     pod.program("kafka-storage", "echo \"$3\"");
     pod.program("kafka-server-start", "");
     pod.program("sleep", "exec /bin/sleep 0.1");
@@ -80,11 +80,11 @@ fn empty_disks_never_become_the_majority_of_a_static_quorum() {
         (&[Peer::Down, Peer::Down][..], Peer::Down, None),
         (&[EMPTY, Peer::Down], EMPTY, None),
         (&[LED, LED], HOLDS, None),
-        (&[LED, Peer::WithoutJolokia], HOLDS, None),
         (&[LED, LED, LED, Peer::Down], HOLDS, None),
         (&[LED], HOLDS, None),
         // The last holder still calls itself the leader.
         (&[Peer::Down, LED], Peer::Down, Some("127.0.0.2")),
+        (&[Peer::DownBehindProxy, LED], Peer::Down, Some("127.0.0.2")),
         (&[JOINING, LED], Peer::Down, Some("127.0.0.2")),
         (&[LED, LED, Peer::Down, Peer::Down], HOLDS, Some("127.0.0.1")),
         // Without a leader, this vote could elect the one that lacks committed records.

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "972d7a16cf9856d81ee7aed3f4d81e61"
+        cpgen.dev/config-checksum: "994045cc19758d0e89655d35890ede1f"
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

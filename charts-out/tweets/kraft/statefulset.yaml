@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: fd6bfcf60fe38752c4c5c4e9bb33ae07
+        cpgen.dev/config-checksum: d25147ea7708e23eb4f31ab81e14938e
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false

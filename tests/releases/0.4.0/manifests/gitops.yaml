@@ -587,15 +587,11 @@ data:
       local end=kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0
       while read -r peer; do
         host=${peer%:*} voters=$((voters + 1))
-        if offset=$(value "$host" "$end"); then
-          [ "$offset" -gt 0 ] || continue
-          found+=" $host (up to offset $offset)"
-          ! leader=$(value "$host" kafka.server:type=raft-metrics current-leader) || [ "$leader" -lt 0 ] || is_led=1
-        else
-          # It may run without Jolokia. One that waits here has its port closed.
-          is_open "$host" "${peer##*:}" || continue
-        fi
-        holders=$((holders + 1))
+        # An open port proves nothing: the proxy of a mesh accepts every connection.
+        offset=$(value "$host" "$end") || continue
+        [ "$offset" -gt 0 ] || continue
+        holders=$((holders + 1)) found+=" $host (up to offset $offset)"
+        ! leader=$(value "$host" kafka.server:type=raft-metrics current-leader) || [ "$leader" -lt 0 ] || is_led=1
       done <"$live/quorum"
       [ -z "$is_led" ] || [ $((2 * holders)) -lt "$voters" ] || return 0
       while read -r peer; do
@@ -733,7 +729,7 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: d0287ccf4107140e3287d3a4d4378b29
+  checksum: "8467e21702dffa4685ea50131fabbab8"
 ---
 # Source: cpgen/kraft/configmap-live.yaml
 apiVersion: v1
@@ -2378,7 +2374,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: d0287ccf4107140e3287d3a4d4378b29
+        cpgen.dev/config-checksum: "8467e21702dffa4685ea50131fabbab8"
     spec:
       serviceAccountName: shop-kraft
       automountServiceAccountToken: false
@@ -3250,9 +3246,9 @@ metadata:
 data:
   format: "1"
   version: "0.4.0"
-  id: "78088f2ee1"
+  id: "20a6a06ada"
 binaryData:
-  parcel: "7VxbU9w4Fv4rXX7cCr1Ncwl01T4QEthMhcCQZHeqhq0tta3udtqWHNluIFT++3znSLLdFwYSmkDNOC9py9LR0bl9nyWbm6DQOgkGgTBjHUbBi2AmklLmweAmGGmTiiIYbNaNgRKpHHTyic4uFP3OMxGiwchEilxGFypLREEDBxeq05lJk8daDTp73a1u70LlMixNXFzzzVRHJKowcVhcqKkRo4LbjcySOBT5oLNJl2FS5oU0b6NBR+rPo9Fvb+Jffkvy8nj311e7s5cvLyE2nMhUnMtxDGlWuFRimEiMGYkklxcq1ErJ0E6weM/IvDgz+mr1yGn+JVl5o9BZHOZO5VGpImh88+1ClTlWzc2Xcsj/dzqiLCZSFVhWQfawjZ1OHhqRfpiInc1+1YZWGRpZDGh43TiV14NOJvL8UhuYmYWGiZ2H/m10WB9yBetSj9SZNDxt3dkO+C9cgXXQxTBWUazGVYeGa1mLcQzpbq0lLGlcTwqeQcfGjm2JUzHmgLDO6MorkWaJ7IY6/WeYjaUa9Lrb3d6GFXOhEHGRHIkyKTjmpuVQGiULG4EufhB3m92tl+jqgiEYqDJJqsvXOhUx9XLX3USHIkF3LGJi+357EfjIJMEyiskiNESnaakQk9y9EJEohBePMJSI2UoCr40V88uDAIzLcPsDOw03f/+fbTjTGE4d3o7ea8SXzBEAAaT4JCA5cZ6X9XLkVWHEezK9FROKYwkjsfM4DRF4+qPBGjEWkqQwSYzUYCGkF9pgO0TIlGePSVBhSvkCCttE+0UnehpjhdSM7k3bw0ChTElLp09mYk2aHiaIO98ISbo0IYl2VtLjMWKnXkSmTcNHiRjKpOoslNKFjcZqFh29m+uDhoPlblLNGh1gbjbioVYFzFYFBC4RCtKsvI/1ftV6KiUygqPAZrS3URVtVhZ72zo70zkSwLu7EFgs/YhihANkB+RWX7aCwRZ8jN5utA2omyCPv+I62OwdxxzIDZPmqJ4hRlgPeoPR7zlzcUMIy+cnKJ2QdS5FxEl8qkIJoTJDHUS8oJ5zjSJhGro+zeRkE50kuqRohUUQx3JMJjxHKwLmUwbT0MhMmMKlY4+deyIUjGcjMTgTkJnIxNq4ij1yyxdgkg3dMCvRtb/TS6lbEqexbU9lat22iYWTRhMpMr/yz7P0NHPL43TTahSTudDP/j4yOq0Sm83jY/0mSOQMSiG93x+dYhF0p0pCj5wBxx7f3P5cxWCdIUshSDeCwf52bxuLLROfZLZ6+eS8CSaa180miA2GU2ArBugM9V8a26bgqQ9z7i104sHArlmMRjFXv2qeVTmfGT20Rs8LOKuECZdUJzGxSF7LRFzDZhoYZP0pIZHy1bbsQIk4lYiKZtNIxElp5McJPDzRCYTuYuhEqAj6VroZhBySm/T60ek30XSv+ZHEi9Mn8Qzl+EGz33v1i7OT76RJY8XOOzYIhrMF2X3Mhw6Ul7UONGMU56bkQH9VRmPJEbSgfyquPikxgx7UjGELSMJgtTBmhOSgILqrajTqu7ucq+7UBsY0A9ZyWt0uqu54EIa6tKlATMVW46WJU+rzEfUehcXXQ0YRxk41o+y2WTDTScmoy8rEkQyFT2Xy7KFHlXoJS/iCelSqg/y9Vuda49rBLrV9gtYUeT04iBuOjaYUsi2jlZeHcP9YVhzilKWexDnKSjjBYnMJE6QZaOsoJofdBMV1xmUZa0aEvba4zjXvdlC8AaNI9OWZiWeQMpZvcvAmRzfYYsRBMjGME4S3LQCR0dD19+Dg3buAXE85eaqSa9LvCELyazAwmJX5Be4zr18RPQ8D2y+lNiVmoXoEVt3gbv+pKCPhPNVeEDViUaw9mYJAqaYnXhLoj629vX0qERyCZGXUfpoGDzwbVE436A6tOtGiWksIFqaKA3D8+ZrM9bccfkYBxo3D9/+qxMAvXFCsarjp1KA6XwJhXKBR17eUxngYiw2tfn9/v0cxWvOLmrQ+GcxbuDsuhYFJbsG0l/hH4fJsGEG/ZQTPgxHcG5JbSrAWSkCNLSVoKcHTUQIxmjJcPd7zN2CGN1GCoYGzTQCHLmPpApAiJ6Y9rmgeRZ8ERl9DDUiwJpkjL26F1hcNvoKNIQIQ2qhC8GO+M75jFSae8goexLQV5wFeoaxUa0JwAXXdBfjNefPab7+eVZUfwo+0uWSwd2Xw8ekSzDm3hVpNHSNujSI7NizSf54W4cBfYZIVq8PQem94WRLoA5FERpNDJD2gnmqfzTCKJTbLKw7+dzXLbEaQ90PjdmVLqw9Q/6tXh0pck5navKqKn/ZZABSacopxIQW7yLDhOL7mas9ZCqZ3TCTvNqZDPPFFMAaufsoORtCnwi1rbALDGuD2mB7q5N/N1q3dHqW2kUPr5bm5XA2jI4MIdMpVlInRRcFXO70TSnp5BTdHMvrIm/wO06gUymWa60RipVyZnUd/MtPdvIXmbrc093nQXNSkRZ6HphUss9ffJtR/BKa7gmoS+X1Cprt6+r3vp7pI+RVUd+sxqK5L95brtlz3bq47fzRNEtbFcqmerCIZdsYNf0LJdIOCaZlg/OkwPsWmgQ8gUqxve2JDozxwNVGq3aD5u2/QkMGWQOsxTmxazGox696YhcnpXSkaukawGpON3ron5IWnSYCTpnU0XiNZiW1Os/timu++JixzD/5O5zuQbaf3HE4eAm3GXcALAYoVHrw5Pz89J81ayGsh7+dD3uozifZBrQW9pwW96iVgGrwu2KNXNu8JbTT/BirY1b2f2Boj2oe1Frla5KLZ24e1Frf+Xofp+Rc++1wjZNGHOWjn00CB54YZHVS5yKgf4IAOxukcK8Abhtgb1mD2t63zJx4UuDrjtJE09dFQH8DTu3z2hz2A7//k8/fVZ7aw730RmftaLPanq5BY/eLVPwif13ykuK4H2r/mGWOL/i363/Xc+iiv17f43+L/92zW0hvthyheC0XPTbBGYnD7V207P/erNlTMVAKLS1s1n+h9vdu2qMkfGyE75Dt2qpuj1vQ8rxCEzS9Imx/U9ru73R6xhTlTfnd0PIwykGVQhIuUGQqH77o1uHUTfmf3xKkAP5BvtHotrrmm3y33tret9p47E6reVfvrU6F7k4FHokL3nR8ueEIq9EPvWrUbIS0Rem5EiDYW/Ivgja/8bV1xXyG6C/v9gSMICy9oVfsW9gjcjeBNFpec9nH+1xIx4Nw0JkO6326k9i608n2gxMZUdwopUu9no2cxAbMr+gtZ8zAKN/+qM8aIGHZxVk/1jKrBwtvPEWxNWzpVdr/s8/uV4gp1R7rIR8Yb3Df2HWmvHDBJxmOqG3bz41IYetfc//ENbzbb+ZKCbOWzukguGYydmnfB8e1EY2tvu8b5HxWys9lnIT/vzB7JAMt0XagGp0dHdx/ZPy103wEadMK7pur9qEW5LcMPK8MpihhCabGQVZ9dGMFq07ak7UnFobrgKeswoTih54OFZqYaTjA5sPB0xg+KRD4ZamG4oR6IQi1GeNT4f3XfU/llApBQLV1BnImgVhuKfqcVgxw7GyvUv4hdStlDvsiRT/SAlyPIzMY/6Fu0dVSimsLjQvNXU2CN3PuSHlzxa3+/u289Vl3A21JRiOGSMxKrpJ8kEcnk3JYX1wwH/AebGDT4z3v5VAdmGAPy4pzBH9pbq2Vc0H3dwAN1RlFHCUd/2sh1ogj2ZkbsEDR4UfKKhsjo3D6TcFWdyHAK25FdtrY3d/dEFEWyv70d7gTf/gA="
+  parcel: "7Vxbb9s4Fv4rhh4Xjddxbo2BfUjTJttB02TSdneAyWJBS7StWiJVSnKSBv3v851DUpIvmaSN0wQz6kstijw8PLfvEynlJii0ToJBIMxYh1HwIpiJpJR5MLgJRtqkoggGm3VjoEQqB518orMLRb/zTIRoMDKRIpfRhcoSUdDAwYXqdGbS5LFWg87L7la3d6FyGZYmLq75ZqojElWYOCwu1NSIUcHtRmZJHIp80NmkyzAp80Kat9GgI/Xn0ei3N/EvvyV5ebz766vd2d7eJcSGE5mKczmOIc0Kl0oME4kxI5Hk8kKFWikZ2gkW7xmZF2dGX60eOc2/JCtvFDqLw9ypPCpVBI1vvl2oMsequflSDvn/TkeUxUSqAssqyB62sdPJQyPSDxOxs9mv2tAqQyOLAQ2vG6fyetDJRJ5fagMzs9AwsfPQv40O60OuYF3qkTqThqetO9sB/4UrsA66GMYqitW46tBwLWsxjiHdrbWEJY3rScEz6NjYsS1xKsYcENYZXXkl0iyR3VCn/wyzsVSDXne729uwYi4UIi6SI1EmBcfctBxKo2RhI9DFD+Jus7u1h64uGIKBKpOkunytUxFTL3fdTXQoEnTHIia277cXgY9MEiyjmCxCQ3Salgoxyd0LEYlCePEIQ4mYrSTw2lgxvzwIwLgMtz+w03Dz9//ZhjON4dTh7ei9RnzJHAEQQIpPApIT53lZL0deFUa8J9NbMaE4ljASO4/TEIGnPxqsEWMhSQqTxEgNFkJ6oQ22Q4RMefaYBBWmlC+gsE20X3SipzFWSM3o3rQ9DBTKlLR0+mQm1qTpYYK4842QpEsTkmhnJT0eI3bqRWTaNHyUiKFMqs5CKV3YaKxm0dG7uT5oOFjuJtWs0QHmZiMealXAbFVA4BKhIM3K+1jvV62nUiIjOApsRnsbVdFmZbG3rbMznSMBvLsLgcXSjyhGOEB2QG71ZSsYbMHH6O1G24C6CfL4K66Dzd5xzIHcMGmO6hlihPWgNxj9njMXN4SwfH6C0glZ51JEnMSnKpQQKjPUQcQL6jnXKBKmoevTTE420UmiS4pWWARxLMdkwnO0ImA+ZTANjcyEKVw69ti5J0LBeDYSgzMBmYlMrI2r2CO3fAEm2dANsxJd+zu9lLolcRrb9lSm1m2bWDhpNJEi8yv/PEtPM7c8TjetRjGZC/3s7yOj0yqx2Tw+1m+CRM6gFNL7/dEpFkF3qiT0yBlw7PHN7c9VDNYZshSCdCMY7G/3trHYMvFJZquXT86bYKJ53WyC2GA4BbZigM5Q/6WxbQqe+jDn3kInHgzsmsVoFHP1q+ZZlfOZ0UNr9LyAs0qYcEl1EhOL5LVMxDVspoFB1p8SEilfbcsOlIhTiahoNo1EnJRGfpzAwxOdQOguhk6EiqBvpZtByCG5Sa8fnX4TTfeaH0m8OH0Sz1COHzT7vVe/ODv5Tpo0Vuy8Y4NgOFuQ3cd86EB5WetAM0ZxbkoO9FdlNJYcQQv6p+LqkxIz6EHNGLaAJAxWC2NGSA4KoruqRqO+u8u56k5tYEwzYC2n1e2i6o4HYahLmwrEVGw1Xpo4pT4fUe9RWHw9ZBRh7FQzym6bBTOdlIy6rEwcyVD4VCbPHnpUqZewhC+oR6U6yN9rda41rh3sUtsnaE2R14ODuOHYaEoh2zJaeXkI949lxSFOWepJnKOshBMsNpcwQZqBto5icthNUFxnXJaxZkTYa4vrXPNuB8UbMIpEX56ZeAYpY/kmB29ydIMtRhwkE8M4QXjbAhAZDV1/Dw7evQvI9ZSTpyq5Jv2OICS/BgODWZlf4D7z+hXR8zCw/VJqU2IWqkdg1Q3u9p+KMhLOU+0FUSMWxdqTKQiUanriJYH+2Nrb26cSwSFIVkbtp2nwwLNB5XSD7tCqEy2qtYRgYao4AMefr8lcf8vhZxRg3Dh8/69KDPzCBcWqhptODarzJRDGBRp1fUtpjIex2NDq9/f3exSjNb+oSeuTwbyFu+NSGJjkFkzbwz8Kl2fDCPotI3gejODekNxSgrVQAmpsKUFLCZ6OEojRlOHq8Z6/ATO8iRIMDZxtAjh0GUsXgBQ5Me1xRfMo+iQw+hpqQII1yRx5cSu0vmjwFWwMEYDQRhWCH/Od8R2rMPGUV/Agpq04D/AKZaVaE4ILqOsuwG/Om9d++/WsqvwQfqTNJYO9K4OPT5dgzrkt1GrqGHFrFNmxYZH+87QIB/4Kk6xYHYbWe8PLkkAfiCQymhwi6QH1VPtshlEssVlecfC/q1lmM4K8Hxq3K1tafYD6X706VOKazNTmVVX8tM8CoNCUU4wLKdhFhg3H8TVXe85SML1jInm3MR3iiS+CMXD1U3Ywgj4VblljExjWAPeS6aFO/t1s3drtUWobObRenpvL1TA6MohAp1xFmRhdFHy10zuhpJdXcHMko4+8ye8wjUqhXKa5TiRWypXZefQnM93NW2judktznwfNRU1a5HloWsEye/1tQv1HYLorqCaR3ydkuqunf/n9VBcpv4Lqbj0G1XXp3nLdluvezXXnj6ZJwrpYLtWTVSTDzrjhTyiZblAwLROMPx3Gp9g08AFEivVtT2xolAeuJkq1GzR/9w0aMtgSaD3GiU2LWS1m3RuzMDm9K0VD1whWY7LRW/eEvPA0CXDStI7GayQrsc1pdl9M893XhGXuwd/pfAey7fSew8lDoM24C3ghQLHCgzfn56fnpFkLeS3k/XzIW30m0T6otaD3tKBXvQRMg9cFe/TK5j2hjebfQAW7uvcTW2NE+7DWIleLXDR7+7DW4tbf6zA9/8Jnn2uELPowB+18Gijw3DCjgyoXGfUDHNDBOJ1jBXjDEHvDGsz+tnX+xIMCV2ecNpKmPhrqA3h6l8/+sAfw/Z98/r76zBb2vS8ic1+Lxf50FRKrX7z6B+Hzmo8U1/VA+9c8Y2zRv0X/u55bH+X1+hb/W/z/ns1aeqP9EMVroei5CdZIDG7/qm3n537VhoqZSmBxaavmE72vd9sWNfljI2SHfMdOdXPUmp7nFYKw+QVp84Pafne32yO2MGfK746Oh1EGsgyKcJEyQ+HwXbcGt27C7+yeOBXgB/KNVq/FNdf0u+Xe9rbVy+fOhKp31f76VOjeZOCRqNB954cLnpAK/dC7Vu1GSEuEnhsRoo0F/yJ44yt/W1fcV4juwn5/4AjCwgta1b6FPQJ3I3iTxSWnfZz/tUQMODeNyZDutxupvQutfB8osTHVnUKK1PvZ6FlMwOyK/kLWPIzCzb/qjDEihl2c1VM9o2qw8PZzBFvTlk6V3Xt9fr9SXKHuSBf5yHiD+8a+I+2VAybJeEx1w25+XApD75r7P77hzWY7X1KQrXxWF8klg7FT8y44vp1obL3crnH+R4XsbPZZyM87s0cywDJdF6rB6dHR3Uf2Twvdd4AGnfCuqXo/alFuy/DDynCKIoZQWixk1WcXRrDatC1pe1JxqC54yjpMKE7o+WChmamGE0wOLDyd8YMikU+GWhhuqAeiUIsRHjX+X933VH6ZACRUS1cQZyKo1Yai32nFIMfOxgr1L2KXUvaQL3LkEz3g5Qgys/EP+hZtHZWopvC40PzVFFgj976kB1f82t/v7luPVRfwtlQUYrjkjMQq6SdJRDI5t+XFNcMB/8EmBg3+814+1YEZxoC8OGfwh/bWahkXdF838ECdUdRRwtGfNnKdKIK9mRE7BA1elLyiITI6t88kXFUnMpzCdlBHhPv9cH+0t7e9Fe7JcCv49gc="
 ---
 # Source: cpgen/runner/role.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -3563,7 +3559,7 @@ spec:
         - "--runner"
         - shop
         - "--runner-id"
-        - "78088f2ee1"
+        - "20a6a06ada"
       volumes:
       - name: tmp
         emptyDir: {}

@@ -783,15 +783,11 @@ data:
       local end=kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0
       while read -r peer; do
         host=${peer%:*} voters=$((voters + 1))
-        if offset=$(value "$host" "$end"); then
-          [ "$offset" -gt 0 ] || continue
-          found+=" $host (up to offset $offset)"
-          ! leader=$(value "$host" kafka.server:type=raft-metrics current-leader) || [ "$leader" -lt 0 ] || is_led=1
-        else
-          # It may run without Jolokia. One that waits here has its port closed.
-          is_open "$host" "${peer##*:}" || continue
-        fi
-        holders=$((holders + 1))
+        # An open port proves nothing: the proxy of a mesh accepts every connection.
+        offset=$(value "$host" "$end") || continue
+        [ "$offset" -gt 0 ] || continue
+        holders=$((holders + 1)) found+=" $host (up to offset $offset)"
+        ! leader=$(value "$host" kafka.server:type=raft-metrics current-leader) || [ "$leader" -lt 0 ] || is_led=1
       done <"$live/quorum"
       [ -z "$is_led" ] || [ $((2 * holders)) -lt "$voters" ] || return 0
       while read -r peer; do
@@ -929,7 +925,7 @@ data:
       reply=$(answer "$@")
       [[ $reply =~ \"value\":(-?[0-9]+) ]] && echo "${BASH_REMATCH[1]}"
     }
-  checksum: "2469b9d5170c6688193dd72409e2f931"
+  checksum: "099c9412d90b70ed4fec54f4142f2bc7"
 ---
 # Source: cpgen/kafka/configmap-live.yaml
 apiVersion: v1
@@ -9383,7 +9379,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "2469b9d5170c6688193dd72409e2f931"
+        cpgen.dev/config-checksum: "099c9412d90b70ed4fec54f4142f2bc7"
     spec:
       serviceAccountName: standby-kafka
       automountServiceAccountToken: false
