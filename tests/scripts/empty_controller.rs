@@ -1,11 +1,10 @@
 //! When a controller with an empty disk formats it, and when it waits for the operator.
 
-use std::io::{BufRead, BufReader, Write};
+use std::io::{BufRead, BufReader};
 use std::net::TcpListener;
 use std::process::Child;
-use std::thread;
 
-use crate::scripts::Pod;
+use crate::scripts::{Pod, serve};
 
 /// Another controller, or a broker.
 #[derive(Clone, Copy, Debug)]
@@ -27,28 +26,13 @@ impl Peer {
     fn run(self, host: &str, jolokia_port: u16) -> String {
         let port = match self {
             Peer::Down => 1,
-            Peer::DownBehindProxy => serve(host, 0, |_| 0),
-            Peer::Says { leader, offset } => {
-                serve(host, jolokia_port, move |path| if path.contains("/current-leader ") { leader } else { offset })
-            }
+            Peer::DownBehindProxy => serve(host, 0, |_| None),
+            Peer::Says { leader, offset } => serve(host, jolokia_port, move |path| {
+                Some(if path.contains("/current-leader ") { leader } else { offset })
+            }),
         };
         format!("{host}:{port}\n")
     }
-}
-
-/// Answers each request as Jolokia does, with the number for its first line. Returns the port.
-fn serve(host: &str, port: u16, number: impl Fn(&str) -> i64 + Send + 'static) -> u16 {
-    let listener = TcpListener::bind((host, port)).unwrap();
-    let port = listener.local_addr().unwrap().port();
-    thread::spawn(move || {
-        for mut stream in listener.incoming().map_while(Result::ok) {
-            let request = BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty());
-            let head: Vec<String> = request.collect();
-            let number = number(head.first().map_or("", String::as_str));
-            let _ = write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{\"request\":{{}},\"value\":{number},\"status\":200}}");
-        }
-    });
-    port
 }
 
 /// Starts `script` on an empty disk. The peers have the addresses from 127.0.0.1 on, and formatting prints its third argument.

@@ -10,7 +10,7 @@ mod startup;
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpListener;
 use std::process::{Command, Output, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -330,10 +330,12 @@ struct Broker(Arc<[AtomicI64; 3]>);
 
 impl Broker {
     fn start(host: &str, port: u16) -> Broker {
-        let listener = TcpListener::bind((host, port)).unwrap();
         let numbers = Arc::new([3, 0, 0].map(AtomicI64::new));
         let shared = Arc::clone(&numbers);
-        thread::spawn(move || listener.incoming().for_each(|stream| answer(stream.unwrap(), &shared)));
+        serve(host, port, move |path| {
+            let asked = METRICS.iter().position(|name| path.contains(&format!("name={name}/Value")))?;
+            Some(shared[asked].load(Ordering::SeqCst))
+        });
         Broker(numbers)
     }
 
@@ -343,13 +345,23 @@ impl Broker {
     }
 }
 
-fn answer(mut stream: TcpStream, numbers: &[AtomicI64; 3]) {
-    let request = BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty());
-    let head: Vec<String> = request.collect();
-    let asked = METRICS.iter().position(|name| head.iter().any(|line| line.contains(&format!("name={name}/Value"))));
-    let Some(asked) = asked else { return drop(write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{\"status\":404}}")) };
-    let number = numbers[asked].load(Ordering::SeqCst);
-    let _ = write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{\"request\":{{}},\"value\":{number},\"status\":200}}");
+/// Answers each request as Jolokia does, with the number for its first line, or as for an unknown metric. Returns the port.
+fn serve(host: &str, port: u16, number: impl Fn(&str) -> Option<i64> + Send + 'static) -> u16 {
+    let listener = TcpListener::bind((host, port)).unwrap();
+    let port = listener.local_addr().unwrap().port();
+    thread::spawn(move || {
+        for mut stream in listener.incoming().map_while(Result::ok) {
+            let request = BufReader::new(&stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty());
+            let head: Vec<String> = request.collect();
+            let _ = match number(head.first().map_or("", String::as_str)) {
+                Some(number) => {
+                    write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{\"request\":{{}},\"value\":{number},\"status\":200}}")
+                }
+                None => write!(stream, "HTTP/1.0 200 OK\r\n\r\n{{\"status\":404}}"),
+            };
+        }
+    });
+    port
 }
 
 #[test]
