@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 use super::platform::Platform;
 use super::pod::Manifests;
 use crate::differential::random::Random;
-use crate::real::Scope;
 use crate::real::build::Line;
 
 /// A team, and the `retention.ms` of its topics.
@@ -20,8 +19,7 @@ struct Wish {
 
 pub fn random_histories_end_in_the_last_values() {
     let platform = Platform::start(Line::V7, 1);
-    let count = if Scope::is_long() { 20 } else { 2 };
-    (0..count).for_each(|seed| run(&platform, seed));
+    (0..20).for_each(|seed| run(&platform, seed));
 }
 
 fn run(platform: &Platform, seed: u64) {

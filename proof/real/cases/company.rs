@@ -18,7 +18,7 @@ use crate::support::company::Company;
 
 /// These cases run on simulated nodes.
 pub const CASES: &[Case] = &[
-    Case { name: "company::spread", shape: Shape::Simulated, when: When::Newest, run: spread },
+    Case { name: "company::spread", shape: Shape::Simulated, when: When::Long, run: spread },
     Case { name: "company::usual", shape: Shape::Simulated, when: When::LongNewest, run: |stand| life(stand, 1, 0) },
     Case { name: "company::tenfold", shape: Shape::Simulated, when: When::LongNewest, run: |stand| life(stand, 10, 4) },
 ];
