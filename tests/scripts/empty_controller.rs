@@ -36,7 +36,8 @@ impl Peer {
 }
 
 /// Starts `script` on an empty disk. The peers have the addresses from 127.0.0.1 on, and formatting prints its third argument.
-fn start(script: &str, ordinal: u32, controllers: &[Peer], broker: Peer) -> (Pod, Child) {
+/// Also returns the port of Jolokia.
+fn start(script: &str, ordinal: u32, controllers: &[Peer], broker: Peer) -> (Pod, Child, u16) {
     let pod = Pod::new();
     let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
     let peers = controllers.iter().chain([&broker]).zip(1..);
@@ -50,10 +51,10 @@ fn start(script: &str, ordinal: u32, controllers: &[Peer], broker: Peer) -> (Pod
     pod.program("kafka-storage", "echo \"$3\"");
     pod.program("kafka-server-start", "");
     pod.program("sleep", "exec /bin/sleep 0.1");
-    let port = port.to_string();
-    let env = [("CPGEN_JOLOKIA_PORT", port.as_str()), ("HOSTNAME", &name), ("CPGEN_CLUSTER_ID", "c")];
+    let port_text = port.to_string();
+    let env = [("CPGEN_JOLOKIA_PORT", port_text.as_str()), ("HOSTNAME", &name), ("CPGEN_CLUSTER_ID", "c")];
     let child = pod.bash(&[script], &env).spawn().unwrap();
-    (pod, child)
+    (pod, child, port)
 }
 
 #[test]
@@ -76,7 +77,7 @@ fn empty_disks_never_become_the_majority_of_a_static_quorum() {
         (&[EMPTY, EMPTY], HOLDS, Some("127.0.0.3")),
         (&[], HOLDS, Some("127.0.0.1")),
     ] {
-        let (pod, mut start) = start("kraft/start.sh", 0, others, broker);
+        let (pod, mut start, _) = start("kraft/start.sh", 0, others, broker);
         let mut lines = BufReader::new(start.stdout.take().unwrap()).lines().map_while(Result::ok);
         let mut line = lines.next().unwrap();
         if let Some(holder) = holder {
@@ -87,6 +88,21 @@ fn empty_disks_never_become_the_majority_of_a_static_quorum() {
         }
         assert_eq!(line, "--cluster-id", "{others:?} {broker:?}");
         assert!(start.wait().unwrap().success());
+    }
+}
+
+#[test]
+fn a_controller_that_waits_formats_when_a_holder_returns_and_not_when_it_is_stopped() {
+    for (is_stopped, code, rest) in [(false, 0, Some("--cluster-id")), (true, 143, None)] {
+        let (pod, mut start, jolokia_port) = start("kraft/start.sh", 0, &[Peer::Down, LED], Peer::Down);
+        let mut lines = BufReader::new(start.stdout.take().unwrap()).lines().map_while(Result::ok);
+        assert!(lines.by_ref().any(|line| line.contains("touch ")), "it has not waited");
+        if is_stopped {
+            pod.say(&format!("kill {}", start.id()), &[]);
+        }
+        LED.run("127.0.0.1", jolokia_port);
+        assert_eq!(lines.last().as_deref(), rest);
+        assert_eq!(start.wait().unwrap().code(), Some(code));
     }
 }
 
@@ -104,7 +120,7 @@ fn a_new_cluster_never_replaces_one_that_exists() {
         (0, [EMPTY, EMPTY], HOLDS, Err("127.0.0.3 holds metadata up to offset 7")),
         (1, [Peer::Down, HOLDS], Peer::Down, Ok("--no-initial-controllers")),
     ] {
-        let (pod, mut start) = start("kraft/start-dynamic.sh", ordinal, &others, broker);
+        let (pod, mut start, _) = start("kraft/start-dynamic.sh", ordinal, &others, broker);
         let mut lines = BufReader::new(start.stdout.take().unwrap()).lines().map_while(Result::ok);
         let first = lines.next().unwrap();
         match obstacle {

@@ -1,5 +1,7 @@
 //! A fault for every kind of finding. Its finding comes first, and its advice works.
 
+use std::time::Duration;
+
 use serde_json::{Value, json};
 
 use super::causes::{job, pend};
@@ -299,10 +301,16 @@ fn every_kind_has_a_fault_and_a_row_in_the_manual() {
 #[test]
 fn a_topic_is_missing_only_if_its_component_was_ready_before_the_inspection() {
     let mut site = Site::of(&format!("{KAFKA}{WATCHED}"));
+    let before = time::UtcDateTime::now();
     site.inspects("state-missing", "kafka", "__consumer_offsets");
-    for (ready_since, code, first_kind) in
-        [("2999-01-01T00:00:00Z", 0, Value::Null), ("2020-01-01T00:00:00Z", 1, json!("state-missing"))]
-    {
+    let after = time::UtcDateTime::now();
+    // The inspection may have begun 30 seconds before its end.
+    for (ready_since, code, first_kind) in [
+        (after - Duration::from_secs(29), 0, Value::Null),
+        (before - Duration::from_secs(30), 1, json!("state-missing")),
+    ] {
+        let (hour, minute, second) = ready_since.as_hms();
+        let ready_since = format!("{}T{hour:02}:{minute:02}:{second:02}Z", ready_since.date());
         for ordinal in 0..3 {
             let pod = site.object(&format!("orders-kafka-{ordinal}"));
             pod["status"]["conditions"][0]["lastTransitionTime"] = json!(ready_since);
