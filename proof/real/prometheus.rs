@@ -19,6 +19,9 @@ const ADDRESS: &str = "127.0.0.1:19090";
 /// The folder in which the operator mounts the rules.
 const RULES: &str = "/etc/prometheus/rules/prometheus-all-rulefiles-0";
 
+/// The components for which a recorder stands in. It has no exporter.
+pub const STAND_INS: [&str; 3] = ["schema-registry", "rest-proxy", "ksql"];
+
 /// A running Prometheus.
 pub struct Prometheus {
     _process: Process,
@@ -48,9 +51,11 @@ impl Prometheus {
     }
 
     /// Fails if an alert has fired since the start. Alerts about full disks do not count: all disks are folders of this
-    /// machine.
+    /// machine. Nor do those that miss the metrics of [`STAND_INS`], which fire in every case that takes long enough.
     pub fn was_quiet(&self) -> Result<()> {
-        let fired = self.ask("count_over_time(ALERTS{alertstate=\"firing\",alertname!~\"KafkaDisk.*Full.*\"}[1d])")?;
+        let (alerts, components) = ("KafkaDisk.*Full.*|SchemaRegistryNoLeader", STAND_INS.join("|"));
+        let labels = format!(r#"alertstate="firing",alertname!~"{alerts}",component!~"{components}""#);
+        let fired = self.ask(&format!("count_over_time(ALERTS{{{labels}}}[1d])"))?;
         ensure!(fired.is_empty(), "alerts fired: {fired:?}");
         Ok(())
     }

@@ -14,7 +14,7 @@ use crate::real::client::Client;
 use crate::real::cluster::Cluster;
 use crate::real::cluster::process::wait;
 use crate::real::platform::Platform;
-use crate::real::prometheus::Prometheus;
+use crate::real::prometheus::{Prometheus, STAND_INS};
 use crate::real::stand::Stand;
 
 /// These cases run on real nodes.
@@ -158,10 +158,7 @@ fn ask_everything(stand: &Stand, platform: &Platform) -> Result<(usize, f64)> {
     let selector = Regex::new(r#"[a-z0-9_:]+\{(?:"[^"]*"|[^}"])*\}"#)?;
     let selectors: BTreeSet<&str> =
         queries.iter().flat_map(|query| selector.find_iter(query)).map(|found| found.as_str()).collect();
-    // The recorder has no exporter.
-    let is_recorder = |one: &str| {
-        ["schema-registry", "rest-proxy", "ksql"].iter().any(|name| one.contains(&format!("\"orders-{name}-")))
-    };
+    let is_recorder = |one: &str| STAND_INS.iter().any(|name| one.contains(&format!("\"orders-{name}-")));
     let own = |one: &&&str| {
         let is_failure = one.contains("error!=") || one.contains("status=\"failed\"");
         !ELSEWHERE.iter().any(|prefix| one.starts_with(prefix)) && !is_failure && !is_recorder(one)
