@@ -1,5 +1,6 @@
 //! Tests the builder of the real cluster without the slow builds: its cache, its versions and the recorder.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
@@ -8,6 +9,7 @@ use std::time::Duration;
 
 use crate::real::build::cache::{Inputs, artefact_of};
 use crate::real::build::{self, Line, Minor, command, go};
+use crate::support::binary::project;
 
 trials![
     what_was_built_is_not_built_again,
@@ -16,6 +18,7 @@ trials![
     every_file_counts,
     only_the_code_of_a_recipe_counts,
     modules_pin_their_versions,
+    clients_of_kubernetes_share_its_compiled_packages,
     commands_of_confluents_images_are_there,
     the_recorder_passes_its_own_tests;
     long: the_add_ons_pass_vet,
@@ -102,6 +105,28 @@ fn modules_pin_their_versions() {
         assert!(go::version(name).is_some(), "go.mod of {name} names no version");
         let sums = format!("{}/proof/real/go/{name}/go.sum", env!("CARGO_MANIFEST_DIR"));
         assert!(fs::metadata(&sums).is_ok(), "{sums} is missing");
+    }
+}
+
+/// Go compiles the API types and clients of Kubernetes again, for minutes, if one module below them has another version.
+fn clients_of_kubernetes_share_its_compiled_packages() {
+    let versions = |module: &str| -> BTreeMap<String, String> {
+        let text = fs::read_to_string(project(&format!("proof/{module}/go.mod"))).expect("a module");
+        let required = text.lines().filter_map(|line| line.trim().trim_end_matches(" // indirect").split_once(" v"));
+        // Kubernetes requires some of its own modules without a version, and replaces them.
+        required
+            .filter(|(_, version)| *version != "0.0.0")
+            .map(|(path, version)| (path.into(), version.into()))
+            .collect()
+    };
+    let kubernetes = versions(&format!("real/go/kubernetes-{}", Minor::Newest.name()));
+    for module in ["real/go/coredns", "real/go/kwok", "expressions", "readback"] {
+        let mut own = versions(module);
+        assert!(own.contains_key("k8s.io/client-go"), "{module}");
+        // kwok needs a newer one, which no client imports.
+        own.remove("github.com/go-errors/errors");
+        own.retain(|path, version| kubernetes.get(path).is_some_and(|shared| shared != version));
+        assert!(own.is_empty(), "give proof/{module}/go.mod the versions of Kubernetes for {own:?}");
     }
 }
 

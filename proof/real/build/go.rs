@@ -57,7 +57,7 @@ const MODULES: &[Module] = &[
     module!("snapshots", "github.com/kubernetes-csi/external-snapshotter/client/v8", &[]),
     // One module, so that both programs share the compiled clients of Kubernetes.
     module!("add-ons", "github.com/cert-manager/cert-manager", &["./cert-manager", "./flux"]),
-    module!("coredns", "github.com/coredns/coredns", &["github.com/coredns/coredns"]),
+    module!("coredns", "github.com/coredns/coredns", &["."]),
     module!(
         "prometheus",
         "github.com/prometheus/prometheus",
