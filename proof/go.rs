@@ -21,19 +21,6 @@ pub fn program_with(name: &str, module: &str, package: &str, arguments: &[&str])
     program
 }
 
-/// Installs a program of another project at a version, and returns its path.
-pub fn tool(package: &str, version: &str) -> PathBuf {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("tools").join(version);
-    let install =
-        || output(Command::new("go").args(["install", &format!("{package}@v{version}")]).env("GOBIN", &folder));
-    // Proxies sometimes fail once.
-    let first = install();
-    let said = if first.status.success() { first } else { install() };
-    assert!(said.status.success(), "go install {package}: {}", String::from_utf8_lossy(&said.stderr));
-    let name = package.rsplit('/').find(|part| !part.starts_with('v')).expect("a name");
-    folder.join(name)
-}
-
 /// Returns the folder of a module at a version, and downloads the module if necessary.
 pub fn module(path: &str, version: &str) -> PathBuf {
     let name = format!("{path}@v{version}");

@@ -1,5 +1,5 @@
-//! The tools that people use judge the workflows, the scripts and the rendered folders: actionlint, shellcheck and
-//! kustomize.
+//! The tools that people use judge the workflows, the scripts, the rendered folders and the licences: actionlint,
+//! shellcheck, kustomize and cargo-about.
 
 use std::fs;
 use std::io::Write;
@@ -9,11 +9,16 @@ use std::process::{Command, Stdio};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::go;
-use crate::support::binary::{Folder, project};
+use crate::real::build::conda;
+use crate::support::binary::{Folder, finish, project};
 use crate::support::platform::{cpgen, profiles};
 
-trials![workflows_pass_actionlint, scripts_pass_shellcheck, kustomize_changes_nothing_that_is_rendered];
+trials![
+    workflows_pass_actionlint,
+    scripts_pass_shellcheck,
+    kustomize_changes_nothing_that_is_rendered;
+    long: a_release_has_the_licence_of_each_crate,
+];
 
 /// The files in which pipelines have scripts.
 const PIPELINES: [&str; 8] = [
@@ -28,7 +33,7 @@ const PIPELINES: [&str; 8] = [
 ];
 
 fn workflows_pass_actionlint() {
-    let actionlint = go::tool("github.com/rhysd/actionlint/cmd/actionlint", "1.7.12");
+    let actionlint = conda::programs("actionlint", "actionlint=1.7.12").expect("actionlint").join("actionlint");
     let workflows = PIPELINES.iter().filter(|path| path.contains("github")).map(|path| project(path));
     let run = Command::new(actionlint).args(workflows).output().expect("actionlint runs");
     assert!(run.status.success(), "{}{}", String::from_utf8_lossy(&run.stdout), String::from_utf8_lossy(&run.stderr));
@@ -110,7 +115,7 @@ fn scripts_pass_shellcheck() {
 }
 
 fn kustomize_changes_nothing_that_is_rendered() {
-    let kustomize = go::tool("sigs.k8s.io/kustomize/kustomize/v5", "5.8.2");
+    let kustomize = conda::programs("kustomize", "kustomize=5.8.1").expect("kustomize").join("kustomize");
     let folder = Folder::new();
     for profile in profiles() {
         let values = project(&format!("values/{profile}.yaml")).display().to_string();
@@ -124,5 +129,21 @@ fn kustomize_changes_nothing_that_is_rendered() {
         folder.write("built.yaml", built.stdout);
         let diff = folder.run(&["diff", "rendered.yaml", "built.yaml"]);
         assert_eq!(diff.code, 0, "{profile}: {}{}", diff.stdout, diff.stderr);
+    }
+}
+
+/// In the gate, cargo-deny checks that each licence is accepted.
+fn a_release_has_the_licence_of_each_crate() {
+    let licenses = finish(Command::new(project(".ci/release/licenses")), b"");
+    assert_eq!(licenses.code, 0, "{}", licenses.stderr);
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["tree", "--locked", "--package", "cpgen", "--edges", "normal,no-proc-macro", "--prefix", "none"]);
+    cargo.current_dir(project(""));
+    let tree = finish(cargo, b"");
+    assert!(tree.code == 0 && tree.stdout.contains("\nserde v"), "{}{}", tree.stdout, tree.stderr);
+    for line in tree.stdout.lines() {
+        let (name, rest) = line.split_once(" v").expect("a crate and its version");
+        let entry = format!("- {name} {}", rest.split(' ').next().expect("a version"));
+        assert!(licenses.stdout.lines().any(|line| line == entry), "THIRD-PARTY-LICENSES lacks {name}");
     }
 }

@@ -47,7 +47,8 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with: { path: binaries }
-      - run: .ci/release/pack binaries "$REPOSITORY" dist
+      - run: .ci/release/licenses >"$RUNNER_TEMP/licenses"
+      - run: .ci/release/pack binaries "$RUNNER_TEMP/licenses" "$REPOSITORY" dist
       - name: Write the bill of materials
         run: |
           cargo install --locked cargo-cyclonedx@0.5.10
