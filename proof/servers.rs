@@ -19,8 +19,8 @@ use crate::workload::{kafka, own, security, shared};
 
 trials![
     servers_take_what_profiles_give_them,
-    servers_take_what_every_setting_gives_them,
-    servers_open_their_trust_stores
+    servers_open_their_trust_stores;
+    long: servers_take_what_every_setting_gives_them,
 ];
 
 fn servers_open_their_trust_stores() {

@@ -15,7 +15,10 @@ use serde_json::{Value, json};
 
 use crate::readback::decoded;
 
-trials![every_flag_and_every_defect_has_a_test; long: verdicts_agree_but_where_the_server_sides_with_cpgen];
+trials![
+    every_flag_and_every_defect_has_a_test;
+    long: the_table_has_every_flag, verdicts_agree_but_where_the_server_sides_with_cpgen,
+];
 
 /// Returns the folder of kubeconform, its schemas and the judged files.
 pub fn work() -> PathBuf {
@@ -161,15 +164,18 @@ fn verdicts_agree_but_where_the_server_sides_with_cpgen() {
     assert!(unexplained.is_empty(), "{}\n{}", unexplained.len(), unexplained[..unexplained.len().min(20)].join("\n"));
 }
 
-/// Every flag and every known defect of kubeconform has a test here.
-fn every_flag_and_every_defect_has_a_test() {
-    let table = include_str!("coverage.md");
-    let rows: Vec<(String, String)> = table
+/// Returns the flags and known defects of kubeconform in `coverage.md`, each with the name of its test here.
+fn coverage() -> Vec<(String, String)> {
+    include_str!("coverage.md")
         .lines()
         .filter_map(|line| line.strip_prefix("| ")?.strip_suffix(" |")?.split_once(" | "))
         .map(|(what, test)| (what.trim().to_owned(), test.trim().to_owned()))
         .filter(|(what, _)| what.starts_with('`') || what.starts_with("defect "))
-        .collect();
+        .collect()
+}
+
+fn the_table_has_every_flag() {
+    let rows = coverage();
     let help = Command::new(peer::program(&work())).arg("-h").output().expect("kubeconform runs");
     let help = [help.stdout, help.stderr].map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).concat();
     let flags: Vec<&str> =
@@ -178,6 +184,10 @@ fn every_flag_and_every_defect_has_a_test() {
     for flag in flags {
         assert!(rows.iter().any(|(what, _)| *what == format!("`-{flag}`")), "no row for -{flag}");
     }
+}
+
+fn every_flag_and_every_defect_has_a_test() {
+    let rows = coverage();
     let tests = [include_str!("../../tests/check/validate.rs"), include_str!("../../tests/check/custom_schemas.rs")];
     for (what, test) in &rows {
         let name = test.trim_matches('`');

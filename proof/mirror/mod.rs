@@ -9,7 +9,13 @@ use crate::real::build::{Line, libraries};
 use crate::support::binary::{Folder, finish, project};
 use crate::support::mirror::{recipes, state};
 
-trials![the_documented_mirror_is_exact, old_records_survive_failover_and_failback; long: a_busy_platform_fails_over_and_back_twice, benchmark_of_the_drill];
+trials![
+    the_documented_mirror_is_exact;
+    long:
+    old_records_survive_failover_and_failback,
+    a_busy_platform_fails_over_and_back_twice,
+    benchmark_of_the_drill,
+];
 
 /// Returns the class path with Kafka and the jars of these folders of `templates/`.
 fn class_path(line: Line, jars: &[&str]) -> String {

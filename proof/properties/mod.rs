@@ -1,6 +1,6 @@
 //! kafka-verdict agrees with the configuration classes of Kafka.
 //!
-//! `CPGEN_BLESS=1 cargo test --test proof -- properties` writes the tables in `crates/kafka-verdict/data/` again,
+//! `CPGEN_BLESS=1 cargo test --test proof -- --ignored properties` writes the tables in `crates/kafka-verdict/data/` again,
 //! except those of Schema Registry, REST Proxy and ksqlDB, whose jars are not on Maven Central.
 
 use std::collections::BTreeSet;
@@ -17,7 +17,7 @@ use crate::real::Scope;
 use crate::real::build::cache::{Inputs, artefact};
 use crate::real::build::command::{command, run};
 
-trials![values_are_refused_where_kafka_refuses_them, tables_are_those_of_kafka, files_are_read_as_java_reads_them];
+trials![values_are_refused_where_kafka_refuses_them, files_are_read_as_java_reads_them; long: tables_are_those_of_kafka];
 
 /// The release for each minor version.
 pub const RELEASES: [&str; 18] = [
@@ -72,7 +72,7 @@ fn tables_are_those_of_kafka() {
             different.push(committed);
         }
     }
-    assert!(different.is_empty(), "CPGEN_BLESS=1 cargo test --test proof -- properties writes {different:?}");
+    assert!(different.is_empty(), "CPGEN_BLESS=1 cargo test --test proof -- --ignored properties writes {different:?}");
 }
 
 /// The servers whose classes are on Maven Central, and what `Properties.java` calls them.

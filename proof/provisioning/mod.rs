@@ -38,13 +38,13 @@ use streaming::connectors_and_clients_are_looked_after;
 
 trials![
     the_jars_are_those_of_their_checked_source,
-    the_second_day_does_no_harm,
-    connectors_and_clients_are_looked_after,
     kafka_4_3_becomes_what_the_state_says,
     consumer_groups_of_kafka_4_3_are_measured,
     moves_of_a_drain_stall_no_write,
     no_job_waits_for_a_disk_that_fails;
     long:
+    the_second_day_does_no_harm,
+    connectors_and_clients_are_looked_after,
     random_histories_end_in_the_last_values,
     moves_for_more_replicas_stall_no_write,
     replication_follows_the_brokers_of_kafka_4_3,

@@ -202,7 +202,8 @@ fn fields() -> &'static [Field] {
 }
 
 proptest! {
-    #![proptest_config(config(1500))]
+    // Each run draws other cases.
+    #![proptest_config(config(if std::env::var_os("CPGEN_LONG").is_some() { 1500 } else { 375 }))]
 
     #[test]
     fn random_bytes_are_refused_or_rendered(bytes in prop::collection::vec(any::<u8>(), 0..300)) {

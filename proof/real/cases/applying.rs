@@ -22,7 +22,7 @@ const fn case(name: &'static str, when: When, run: fn(&mut Stand) -> Result<Stri
 
 /// These cases run on simulated nodes.
 pub const CASES: &[Case] = &[
-    case("applying::values", When::Newest, values),
+    case("applying::values", When::Long, values),
     case("applying::folder", When::Long, folder),
     case("applying::model", When::Newest, super::applying_model::histories),
     case("applying::waiting", When::LongNewest, waiting),
