@@ -1,7 +1,8 @@
 //! kafka-verdict agrees with the configuration classes of Kafka.
 //!
-//! `CPGEN_BLESS=1 cargo test --test proof -- --ignored properties` writes the tables in `crates/kafka-verdict/data/` again,
-//! except those of Schema Registry, REST Proxy and ksqlDB, whose jars are not on Maven Central.
+//! `CPGEN_BLESS=1 cargo test --test proof -- --include-ignored properties` writes the tables in
+//! `crates/kafka-verdict/data/` again, except those of Schema Registry, REST Proxy and ksqlDB, whose jars are not on Maven
+//! Central.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -72,7 +73,10 @@ fn tables_are_those_of_kafka() {
             different.push(committed);
         }
     }
-    assert!(different.is_empty(), "CPGEN_BLESS=1 cargo test --test proof -- --ignored properties writes {different:?}");
+    assert!(
+        different.is_empty(),
+        "CPGEN_BLESS=1 cargo test --test proof -- --include-ignored properties writes {different:?}"
+    );
 }
 
 /// The servers whose classes are on Maven Central, and what `Properties.java` calls them.
