@@ -112,9 +112,8 @@ fn modules_pin_their_versions() {
 fn clients_of_kubernetes_share_its_compiled_packages() {
     let versions = |module: &str| -> BTreeMap<String, String> {
         let text = fs::read_to_string(project(&format!("proof/{module}/go.mod"))).expect("a module");
-        let required = text.lines().filter_map(|line| line.trim().trim_end_matches(" // indirect").split_once(" v"));
         // Kubernetes requires some of its own modules without a version, and replaces them.
-        required
+        go::required(&text)
             .filter(|(_, version)| *version != "0.0.0")
             .map(|(path, version)| (path.into(), version.into()))
             .collect()

@@ -97,9 +97,14 @@ fn flags(name: &str) -> [&'static str; 3] {
 /// Returns the version that a module's `go.mod` pins, without the `v`.
 pub fn version(name: &str) -> Option<&'static str> {
     let module = module(name)?;
-    module.text.lines().find_map(|line| {
+    required(module.text).find_map(|(path, version)| (path == module.path).then_some(version))
+}
+
+/// Returns the modules that the text of a `go.mod` requires, each with its version without the `v`.
+pub fn required(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    text.lines().filter_map(|line| {
         let mut words = line.trim().trim_start_matches("require ").split_whitespace();
-        (words.next()? == module.path).then(|| words.next()?.strip_prefix('v'))?
+        Some((words.next()?, words.next()?.strip_prefix('v')?))
     })
 }
 
