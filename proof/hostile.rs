@@ -11,15 +11,15 @@ trials![; long: every_field_takes_every_word, random_values_are_refused_or_rende
 const OF_CARGO: [&str; 3] = ["CARGO_PKG_", "CARGO_MANIFEST_", "OUT_DIR"];
 
 fn every_field_takes_every_word() {
-    passes("values::hostile::", ("CPGEN_WORDS", "all"), "hostile_words_end_in_findings_or_come_out_unchanged");
+    passes("values::hostile::", "hostile_words_end_in_findings_or_come_out_unchanged");
 }
 
 fn random_values_are_refused_or_rendered() {
-    passes("values::fuzz::random_", ("CPGEN_LONG", "1"), "random_settings_are_refused_or_rendered");
+    passes("values::fuzz::random_", "random_settings_are_refused_or_rendered");
 }
 
-/// Runs the tests that `filter` matches with a variable. `expected` must be among them.
-fn passes(filter: &str, (variable, value): (&str, &str), expected: &str) {
+/// Runs the tests that `filter` matches at their full size. `expected` must be among them.
+fn passes(filter: &str, expected: &str) {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["test", "--locked", "--test", "tests", "--", filter]).current_dir(project(""));
     for (name, _) in std::env::vars_os() {
@@ -27,7 +27,7 @@ fn passes(filter: &str, (variable, value): (&str, &str), expected: &str) {
             cargo.env_remove(name);
         }
     }
-    cargo.env(variable, value);
+    cargo.env("CPGEN_LONG", "1");
     let run = finish(cargo, b"");
     let has_passed = run.stdout.contains(&format!("{expected} ... ok"));
     assert!(run.code == 0 && has_passed, "{}\n{}", run.stdout, run.stderr);

@@ -876,9 +876,9 @@ fn texts() -> Vec<Field> {
     settings::fields().into_iter().filter(hostile).collect()
 }
 
-/// A field gets every n-th of its words. The long run sets `CPGEN_WORDS=all`, which takes four times as long.
+/// A field gets every n-th of its words. The long run sets `CPGEN_LONG`, which takes four times as long.
 fn stride() -> usize {
-    if std::env::var("CPGEN_WORDS").is_ok_and(|words| words == "all") { 1 } else { 4 }
+    if std::env::var_os("CPGEN_LONG").is_some() { 1 } else { 4 }
 }
 
 /// Returns the words to try in each field. If all components have a field, each component tries a part of the words.
