@@ -333,3 +333,13 @@ fn a_wait_says_what_holds_up_provisioning() {
     world.log = "connector b waits: no worker runs it yet\ntopic a: created\n";
     lab.interrupt(&mut world, "-f topic.yaml", "job: its log says: connector b waits");
 }
+
+#[test]
+fn a_wait_prints_each_line_of_each_pod_of_a_job_once() {
+    let lab = Lab::new(&[("three", json!({})), ("four", json!({ "kafka": { "replicas": 4 } }))]);
+    let mut world = lab.installed("three");
+    world.retried = Some("balance");
+    let said = lab.ends(&mut world, "-f four.yaml", 0, &["complete"]).said;
+    let lines = ["first pod starts", "first pod fails", "second pod fails", "third pod works"];
+    assert_eq!(Vec::from_iter(said.lines().map(str::trim).filter(|line| lines.contains(line))), lines, "{said}");
+}

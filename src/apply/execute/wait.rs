@@ -250,23 +250,35 @@ impl Waiter<'_> {
         })
     }
 
-    /// Prints the new lines of a Job's latest pod.
+    /// Prints the new lines of a Job's pods. Between two reads, a pod may fail, and others may come and fail too.
     fn follow(&self, job: &Value, log: &mut Log) {
         // Kubernetes starts another pod only after a failure or a disruption.
         let status = job["status"].to_string();
-        if log.pod.is_empty() || log.status != status {
+        if log.status != status {
             let pods = self.pods();
-            let Some(pod) = pods_of(job, &pods).pop().map(|pod| text(pod, "/metadata/name")) else { return };
-            if log.pod != pod {
-                (log.pod, log.lines) = (pod.to_owned(), 0);
+            let own = pods_of(job, &pods);
+            if own.is_empty() {
+                return;
+            }
+            for pod in own {
+                let name = text(pod, "/metadata/name").to_owned();
+                if !log.pods.contains(&name) {
+                    self.print_new_lines(log);
+                    log.pods.push(name);
+                    log.lines = 0;
+                }
             }
             log.status = status;
         }
+        self.print_new_lines(log);
+    }
+
+    /// Prints what the last pod of `log` has written since it was read.
+    fn print_new_lines(&self, log: &mut Log) {
+        let Some(pod) = log.pods.last() else { return };
         let cluster = &self.session.cluster;
-        let text = cluster
-            .kubectl
-            .logs(&Logs { namespace: &cluster.namespace, pod: &log.pod, ..Logs::default() })
-            .unwrap_or_default();
+        let text =
+            cluster.kubectl.logs(&Logs { namespace: &cluster.namespace, pod, ..Logs::default() }).unwrap_or_default();
         for line in text.lines().skip(log.lines) {
             self.session.console.say(format!("    {line}"));
             (log.lines, log.total) = (log.lines + 1, log.total + 1);
@@ -326,10 +338,11 @@ impl Waiter<'_> {
 /// What has been printed of a Job's log.
 #[derive(Default)]
 struct Log {
-    pod: String,
-    /// The status of the Job when `pod` was its latest.
+    /// The names of its pods, the oldest first.
+    pods: Vec<String>,
+    /// The status of the Job when its pods were listed.
     status: String,
-    /// The lines of this pod, and of all pods.
+    /// The lines of the last pod, and of all pods.
     lines: usize,
     total: usize,
     /// The time of the next read.

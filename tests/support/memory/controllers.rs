@@ -11,6 +11,8 @@ const STAGE: &str = "cpgen.dev/stage";
 const REVISION: &str = "controller-revision-hash";
 /// The annotation with the number of replicas while a backup has stopped the pods.
 const STOPPED: &str = "stopped";
+/// The step at which the pods of a [`World::retried`] Job fail. A wait has read the first pod's log before.
+const RETRY_STEP: u64 = 10;
 
 fn name(object: &Value) -> &str {
     text(object, "/metadata/name")
@@ -178,6 +180,22 @@ impl World {
         self.of_kind("StatefulSet").all(|set| set["status"]["readyReplicas"].as_u64().unwrap_or(0) >= replicas(set))
     }
 
+    /// Gives a Job a pod. Without `log`, it has the log of every pod.
+    fn store_job_pod(&mut self, job: &Value, pod_name: &str, log: Option<&str>) {
+        // The API server adds these labels and the selector.
+        let (mut job, uid, own) = (job.clone(), job["metadata"]["uid"].clone(), json!(name(job)));
+        let labels = &mut job["spec"]["template"]["metadata"]["labels"];
+        for prefix in ["", "batch.kubernetes.io/"] {
+            labels[format!("{prefix}controller-uid")] = uid.clone();
+            labels[format!("{prefix}job-name")] = own.clone();
+        }
+        job["spec"]["selector"] = json!({ "matchLabels": { "batch.kubernetes.io/controller-uid": uid } });
+        let mut pod = self.pod(&job, pod_name);
+        pod["status"]["log"] = json!(log);
+        self.store(pod);
+        self.store(job);
+    }
+
     /// Returns the status of a Job, which takes three steps.
     fn work(&mut self, job: &Value) -> Value {
         let (stage, steps) = (label(job, STAGE), job["status"]["steps"].as_u64().unwrap_or(0));
@@ -199,20 +217,21 @@ impl World {
         }
         if self.slow_steps(&[SlowStart::Provisioning]).is_some() {
             if steps == 0 {
-                // The API server adds these labels and the selector.
-                let (mut job, uid, own) = (job.clone(), job["metadata"]["uid"].clone(), json!(name(job)));
-                let labels = &mut job["spec"]["template"]["metadata"]["labels"];
-                for prefix in ["", "batch.kubernetes.io/"] {
-                    labels[format!("{prefix}controller-uid")] = uid.clone();
-                    labels[format!("{prefix}job-name")] = own.clone();
-                }
-                job["spec"]["selector"] = json!({ "matchLabels": { "batch.kubernetes.io/controller-uid": uid } });
-                let pod = self.pod(&job, name(&job));
-                self.store(pod);
-                self.store(job);
+                self.store_job_pod(job, name(job), None);
             }
             if job["spec"]["activeDeadlineSeconds"].as_u64().is_some_and(|deadline| steps >= deadline) {
                 return json!({ "conditions": [{ "type": "Failed", "status": "True", "reason": "DeadlineExceeded" }] });
+            }
+            return json!({ "active": 1, "steps": steps + 1 });
+        }
+        if self.retried == Some(stage) && steps <= RETRY_STEP {
+            let logs: &[&str] = match steps {
+                0 => &["first pod starts"],
+                RETRY_STEP => &["first pod starts\nfirst pod fails", "second pod fails", "third pod works"],
+                _ => &[],
+            };
+            for (number, log) in logs.iter().enumerate() {
+                self.store_job_pod(job, &format!("{}-{number}", name(job)), Some(log));
             }
             return json!({ "active": 1, "steps": steps + 1 });
         }

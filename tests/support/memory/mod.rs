@@ -46,7 +46,9 @@ pub struct World {
     pub refused: Option<&'static str>,
     /// Jobs with this label `cpgen.dev/stage` fail.
     pub failing: Option<&'static str>,
-    /// The log of every pod.
+    /// Two pods of the Jobs with this label `cpgen.dev/stage` fail at once, long after the start. The third succeeds.
+    pub retried: Option<&'static str>,
+    /// The log of every pod that has none in its status.
     pub log: &'static str,
     /// With it, the nodes answer what `cpgen status` asks.
     pub kafka: Option<Kafka>,

@@ -373,8 +373,12 @@ impl Kubectl for Memory {
         })
     }
 
-    fn logs(&self, _: &Logs) -> Result<String> {
-        self.read("pods/log", |state| Ok(state.world.slow_log().unwrap_or_else(|| state.world.log.to_owned())))
+    fn logs(&self, request: &Logs) -> Result<String> {
+        self.read("pods/log", |state| {
+            let pod = state.world.objects.get(&ObjectRef::new("", "Pod", request.pod));
+            let own = pod.and_then(|pod| pod["status"]["log"].as_str());
+            Ok(state.world.slow_log().unwrap_or_else(|| own.unwrap_or(state.world.log).to_owned()))
+        })
     }
 
     fn exec(&self, request: &Exec) -> Result<String> {
