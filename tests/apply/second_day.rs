@@ -339,7 +339,13 @@ fn a_wait_prints_each_line_of_each_pod_of_a_job_once() {
     let lab = Lab::new(&[("three", json!({})), ("four", json!({ "kafka": { "replicas": 4 } }))]);
     let mut world = lab.installed("three");
     world.retried = Some("balance");
-    let said = lab.ends(&mut world, "-f four.yaml", 0, &["complete"]).said;
+    // The second run finds a Job that has several pods already.
+    let mut interrupted = world.clone();
+    lab.interrupt(&mut interrupted, "-f four.yaml", "third pod works");
     let lines = ["first pod starts", "first pod fails", "second pod fails", "third pod works"];
-    assert_eq!(Vec::from_iter(said.lines().map(str::trim).filter(|line| lines.contains(line))), lines, "{said}");
+    for mut world in [world, interrupted] {
+        let said = lab.ends(&mut world, "-f four.yaml", 0, &["complete"]).said;
+        assert_eq!(Vec::from_iter(said.lines().map(str::trim).filter(|line| lines.contains(line))), lines, "{said}");
+        lab.assert_complete(&world, "four", &said);
+    }
 }
