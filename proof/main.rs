@@ -35,6 +35,7 @@ mod loopback;
 mod mirror;
 mod monitoring;
 mod new_component;
+mod offsets;
 mod oracle;
 mod pipelines;
 mod properties;

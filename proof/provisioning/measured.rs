@@ -126,13 +126,12 @@ pub fn works(line: Line) {
 
 /// The program and Kafka's tool find the same lag.
 fn agrees(platform: &mut Platform, metrics: &Metrics) {
-    let run = |name: &str, args: &str| platform.must(name, args);
-    run("kafka-topics", "--create --topic shop --partitions 2 --replication-factor 3");
+    platform.must("kafka-topics", "--create --topic shop --partitions 2 --replication-factor 3");
     platform.fill("shop", 1000);
     for (group, offset) in
         [("slow", "--to-offset 10"), ("done", "--to-latest"), ("console-consumer-1", "--to-earliest")]
     {
-        run("kafka-consumer-groups", &format!("--reset-offsets --execute --topic shop --group {group} {offset}"));
+        platform.reset_offsets(group, "shop", offset);
     }
     platform.start_consumer("shop", "busy");
     let members = "kminion_kafka_consumer_group_members{group_id=\"busy\"}";

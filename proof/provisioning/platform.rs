@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 
 use crate::loopback::own_address;
+use crate::offsets;
 use crate::real::build::{Line, file_connectors, libraries, main_class, settings_flag};
 use crate::support::binary::{Folder, Run, finish, project};
 
@@ -401,6 +402,12 @@ status.storage.partitions=1
         let run = self.run(name, args);
         assert_eq!(run.code, 0, "{name} {args}\n{}{}", run.stdout, run.stderr);
         run.stdout
+    }
+
+    /// Moves a consumer group to a position, such as `--to-latest`.
+    pub fn reset_offsets(&self, group: &str, topic: &str, position: &str) {
+        offsets::reset(group, topic, position, |args| Ok(self.must("kafka-consumer-groups", args)))
+            .expect("Kafka's tool commits");
     }
 
     /// Returns how many requests of these kinds the brokers have got. It can be called once.

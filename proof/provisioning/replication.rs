@@ -68,7 +68,7 @@ fn fill(platform: &Platform) {
         platform.must("kafka-topics", &format!("--create --partitions 1 --topic {topic}"));
     }
     platform.fill("_schemas", 5000);
-    platform.must("kafka-consumer-groups", "--group shop --topic _schemas --reset-offsets --to-offset 7 --execute");
+    platform.reset_offsets("shop", "_schemas", "--to-offset 7");
     // It asks for a coordinator, which creates the topic.
     platform.run("kafka-transactions", "describe --transactional-id any");
 }

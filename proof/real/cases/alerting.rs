@@ -10,6 +10,7 @@ use super::booting::{BOOT, kraft, line};
 use super::connecting::{put, sink};
 use super::failing::disk_of;
 use super::{Case, Shape, Shared, When};
+use crate::offsets;
 use crate::real::client::Client;
 use crate::real::cluster::api::name;
 use crate::real::cluster::process::wait;
@@ -95,8 +96,9 @@ fn fail_tasks(stand: &Stand, platform: &Platform) -> Result<()> {
 fn delete_unread(stand: &Stand, platform: &Platform) -> Result<()> {
     let outside = Client::outside(&stand.cluster, platform, line(platform))?;
     outside.make_topic("deleted", 1, 3)?;
-    let begin = ["--reset-offsets", "--to-earliest", "--execute", "--group", "late", "--topic", "deleted"];
-    outside.tool("kafka-consumer-groups", &begin)?;
+    offsets::reset("late", "deleted", "--to-earliest", |args| {
+        outside.tool("kafka-consumer-groups", &args.split(' ').collect::<Vec<_>>())
+    })?;
     outside.produce("deleted", Some(100), None, "")?.finish()?;
     let file = stand.cluster.folder().join("offsets.json");
     let all = json!({ "version": 1, "partitions": [{ "topic": "deleted", "partition": 0, "offset": -1 }] });

@@ -11,6 +11,7 @@ use super::failover::plan;
 use super::planning::{PATIENT, TOPIC};
 use super::strict::{configuration, secrets, shop};
 use super::{Case, Shape, Shared, When};
+use crate::offsets;
 use crate::real::applier::Applier;
 use crate::real::build::Line;
 use crate::real::client::Client;
@@ -145,9 +146,11 @@ fn back_up_and_restore(
     let by_hand = [
         "kafka-configs --alter --user guest --add-config 'SCRAM-SHA-512=[password=guest]'",
         "kafka-acls --add --allow-principal User:guest --operation Read --topic numbers",
-        "kafka-consumer-groups --group audit --topic numbers --reset-offsets --to-latest --execute",
     ];
     tools(cluster, platform, &by_hand)?;
+    offsets::reset("audit", "numbers", "--to-latest", |args| {
+        tools(cluster, platform, &[&format!("kafka-consumer-groups {args}")])
+    })?;
 
     let backup = plan(cluster, platform, "backup", &["backup"])?;
     storage.is_failing.store(true, Ordering::Relaxed);
