@@ -10,8 +10,10 @@ const TIMEOUT_MS: u32 = 300_000;
 pub fn reset(group: &str, topic: &str, position: &str, tool: impl FnOnce(&str) -> Result<String>) -> Result<()> {
     let said =
         tool(&format!("--reset-offsets --execute --timeout {TIMEOUT_MS} --group {group} --topic {topic} {position}"))?;
-    // The tool exits with 0 after an error too. It prints a row for each partition only after the commit.
-    let has_row = said.lines().any(|line| line.split_whitespace().take(2).eq([group, topic]));
+    // The tool exits with 0 after an error too. It prints a row for each partition only after the commit, in Kafka 3.9 all on
+    // one line.
+    let words: Vec<&str> = said.split_whitespace().collect();
+    let has_row = words.windows(2).any(|pair| pair == [group, topic]);
     ensure!(has_row, "the offsets of the group {group} were not set: {said}");
     Ok(())
 }
