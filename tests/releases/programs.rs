@@ -12,5 +12,5 @@ mod v9df425b4;
 #[path = "6764a5bd/program.rs"]
 mod v6764a5bd;
 
-#[path = "0.4.0/program.rs"]
-mod v0_4_0;
+#[path = "106782ae/program.rs"]
+mod v106782ae;

@@ -157,7 +157,7 @@ fn an_external_kafka_is_not_judged() {
 
 #[test]
 fn platforms_of_earlier_releases_are_read() {
-    for release in ["b263353", "e6a9441", "9df425b4", "6764a5bd"] {
+    for release in ["b263353", "e6a9441", "9df425b4", "6764a5bd", "106782ae"] {
         for kind in ["kraft", "zookeeper"] {
             let manifests =
                 std::fs::read_to_string(project(&format!("tests/releases/{release}/manifests/{kind}.yaml"))).unwrap();
