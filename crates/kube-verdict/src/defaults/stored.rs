@@ -4,7 +4,7 @@ use super::fill;
 use super::zeros::{POINTERS, STRUCTS};
 use crate::schema::open::{WellKnown, with_defaults};
 use crate::schema::{Minor, Shape, Table};
-use crate::text::{canonical_quantity, rounded_quantity};
+use crate::text::{canonical_quantity, has_line_break, rounded_quantity};
 use crate::yaml::Node;
 
 /// The annotation in which `kubectl apply` stores the manifest.
@@ -129,7 +129,7 @@ impl Tidy {
                 }
             }
             (Shape::Quantity, value) => amount(value, canonical_quantity),
-            (Shape::Bytes, Value::String(text)) => text.retain(|c| c != '\n' && c != '\r'),
+            (Shape::Bytes, Value::String(text)) if has_line_break(text) => text.retain(|c| c != '\n' && c != '\r'),
             _ => {}
         }
     }

@@ -30,6 +30,7 @@ mod time;
 mod url;
 
 pub use address::{address, is_ip, is_ipv6, prefix_of};
+pub(crate) use base64::has_line_break;
 pub use base64::is_base64;
 pub use domain_path::domain_prefixed_path;
 pub use duration::go_duration;

@@ -40,5 +40,5 @@ fn keyed<'n>(key: &'n str, value: Value<'n>, errors: &mut Errors<'n>) {
 
 /// Returns the number of bytes that a base64 text encodes.
 pub fn decoded(text: &str) -> usize {
-    text.bytes().filter(|b| !matches!(b, b'=' | b'\n' | b'\r')).count() * 3 / 4
+    (text.len() - memchr::memchr3_iter(b'=', b'\n', b'\r', text.as_bytes()).count()) * 3 / 4
 }
