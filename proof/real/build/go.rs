@@ -75,10 +75,14 @@ const MODULES: &[Module] = &[
     ),
 ];
 
-/// The environment of all builds, so that they share compiled packages. Without debug information and with less garbage
-/// collection, the compiler is faster.
-pub const ENVIRONMENT: [(&str, &str); 4] =
-    [("CGO_ENABLED", "0"), ("GOFLAGS", "-trimpath -gcflags=all=-dwarf=false"), ("GOWORK", "off"), ("GOGC", "400")];
+/// The environment of all builds, so that they share compiled packages. The compiler is faster without debug information,
+/// with less garbage collection, and with inlining only in the standard library.
+pub const ENVIRONMENT: [(&str, &str); 4] = [
+    ("CGO_ENABLED", "0"),
+    ("GOFLAGS", "-trimpath '-gcflags=all=-dwarf=false -l' -gcflags=std=-dwarf=false"),
+    ("GOWORK", "off"),
+    ("GOGC", "400"),
+];
 
 /// The names of the one binary that contains all programs of Kubernetes.
 const KUBERNETES: &[&str] =
