@@ -81,20 +81,15 @@ impl Trial {
                     let outcome = world.run_disturbed(&command, moment, event.clone());
                     runs += 1;
                     if let Some(fault) = self.fault(&calm, &outcome, moment, event, world) {
-                        faults.push((
-                            format!("{name} at {kind:?} {moment}: {}", fault.lines().next().unwrap()),
-                            fault,
-                            outcome.said,
-                        ));
+                        let title = format!("{name} at {kind:?} {moment}: {}", fault.lines().next().unwrap());
+                        println!("{}: {title}\n{}\n{fault:.3000}\n", self.line, outcome.said);
+                        faults.push(title);
                     }
                 }
             }
         }
         println!("{}: {} of {runs} runs are faulty", self.line, faults.len());
-        if let Some((_, fault, said)) = faults.first() {
-            let all = Vec::from_iter(faults.iter().map(|(line, ..)| line.as_str())).join("\n");
-            panic!("{all}\n\nthe first run:\n{said}\n{fault:.3000}");
-        }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
     }
 
     /// Says why the cluster is not as the command should leave it.
@@ -135,7 +130,7 @@ impl Trial {
         }
         // What comes before the question is part of what the user agrees to. What comes after the last look is a later change.
         let is_in_the_middle = before.contains(&Moment::Question) || after.first() == Some(&Moment::Question);
-        if !after.iter().any(|moment| *moment != Moment::Bookkeeping) {
+        if is_after_last_look(before, after) {
             return None;
         }
         if let Some(fault) = self.unreached(&world) {
@@ -183,6 +178,13 @@ impl Trial {
         }
         Some(format!("the advice does not lead on\n{story}"))
     }
+}
+
+/// True if a run cannot have seen an event between these moments. A look is several reads, and sees the objects at its listing.
+fn is_after_last_look(before: &[Moment], after: &[Moment]) -> bool {
+    let is_within_look = |moment: &Moment| matches!(moment, Moment::Read | Moment::Bookkeeping);
+    let has_listed = before.iter().rfind(|moment| !is_within_look(moment)) == Some(&Moment::Listing);
+    after.iter().all(|moment| *moment == Moment::Bookkeeping || has_listed && is_within_look(moment))
 }
 
 fn upgrade(line: &'static str, goal: &'static str) -> Trial {

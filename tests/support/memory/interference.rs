@@ -16,6 +16,8 @@ use super::{Command, End, Manager, Outcome, State, World, text};
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Moment {
     Question,
+    /// The read with which a look at the platform begins.
+    Listing,
     Read,
     Write,
     /// A call about the lock, the record or the history.

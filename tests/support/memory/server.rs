@@ -240,7 +240,15 @@ impl Kubectl for Memory {
             wanted.as_ref().map_or(!label(object, key).is_empty(), |wanted| label(object, key) == wanted)
         };
         let is_history = query.labels.iter().any(|(key, _)| key == "cpgen.dev/history" || key == "cpgen.dev/stored");
-        self.call(if is_history { Moment::Bookkeeping } else { Moment::Read }, |state| {
+        let has_kind = |kind: &str| query.kinds.iter().any(|listed| listed == kind);
+        let moment = if is_history {
+            Moment::Bookkeeping
+        } else if has_kind("statefulset.apps") && has_kind("configmap") {
+            Moment::Listing
+        } else {
+            Moment::Read
+        };
+        self.call(moment, |state| {
             let refused = query.kinds.iter().filter_map(|kind| Some((kind.clone(), state.allow(kind).err()?)));
             let mut listing = Listing { objects: Vec::new(), unread: refused.collect() };
             let is_listed = |kind: String| query.kinds.contains(&kind) && !listing.unread.contains_key(&kind);
