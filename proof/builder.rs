@@ -103,8 +103,8 @@ fn modules_pin_their_versions() {
     }
     for name in go::names() {
         assert!(go::version(name).is_some(), "go.mod of {name} names no version");
-        let sums = format!("{}/proof/real/go/{name}/go.sum", env!("CARGO_MANIFEST_DIR"));
-        assert!(fs::metadata(&sums).is_ok(), "{sums} is missing");
+        let sums = project(&format!("proof/real/go/{name}/go.sum"));
+        assert!(fs::metadata(&sums).is_ok(), "{} is missing", sums.display());
     }
 }
 
@@ -141,18 +141,18 @@ fn commands_of_confluents_images_are_there() {
 }
 
 fn the_recorder_passes_its_own_tests() {
-    let module = concat!(env!("CARGO_MANIFEST_DIR"), "/proof/real/go/recorder");
-    let test = crate::go::output(Command::new("go").args(["test", "./..."]).current_dir(module));
+    let module = project("proof/real/go/recorder");
+    let test = crate::go::output(Command::new("go").args(["test", "./..."]).current_dir(&module));
     assert!(test.status.success(), "{}", String::from_utf8_lossy(&test.stdout));
     for (linter, args) in [("go", ["vet", "./..."]), ("gofmt", ["-l", "."])] {
-        let run = crate::go::output(Command::new(linter).args(args).current_dir(module));
+        let run = crate::go::output(Command::new(linter).args(args).current_dir(&module));
         assert!(run.status.success() && run.stdout.is_empty(), "{run:?}");
     }
 }
 
 /// `go vet` compiles all dependencies, which only the long run builds.
 fn the_add_ons_pass_vet() {
-    let module = concat!(env!("CARGO_MANIFEST_DIR"), "/proof/real/go/add-ons");
+    let module = project("proof/real/go/add-ons");
     let vet = crate::go::output(Command::new("go").args(["vet", "./..."]).current_dir(module));
     assert!(vet.status.success(), "{}", String::from_utf8_lossy(&vet.stderr));
 }

@@ -20,13 +20,13 @@ macro_rules! trials {
 mod avro;
 mod boots;
 mod builder;
+mod cargo;
 mod changes;
 mod decoding;
 mod differential;
 mod expressions;
 mod go;
 mod helm;
-mod hostile;
 mod java;
 mod kubeconform;
 mod links;
@@ -48,6 +48,8 @@ mod schemas;
 mod semver;
 mod servers;
 mod settings;
+mod sweeps;
+mod times;
 
 #[path = "../tests/import/cases.rs"]
 mod chart_values;
@@ -65,20 +67,18 @@ mod workload {
 }
 
 use std::process::ExitCode;
-use std::time::Instant;
 
 use anyhow::{Result, ensure};
 use libtest_mimic::{Arguments, Trial};
 use long::{Attempt, Part};
 use real::Scope;
 
-/// From this duration on, a trial prints how long it took.
-const SLOW_SECONDS: u64 = 20;
-
 /// The kind of the trials that are not in the long run either.
 const BY_HAND: &str = "by hand";
 
 fn main() -> ExitCode {
+    // Cargo starts this program in `tests/`, but paths in variables such as `CPGEN_MANIFESTS` are relative to the repository.
+    std::env::set_current_dir(support::binary::repository()).expect("the repository exists");
     let arguments = Arguments::from_args();
     let scope = match scope() {
         Ok(scope) => scope,
@@ -120,7 +120,7 @@ fn main() -> ExitCode {
 /// Reads the scope, and checks the part of the long run if one is named.
 fn scope() -> Result<Scope> {
     let scope = Scope::from_environment()?;
-    if let Some(part) = Part::chosen()? {
+    for part in Part::chosen()? {
         ensure!(scope == Scope::All, "CPGEN_PART needs CPGEN_REAL=all: run `.ci/long {}`", part.name);
         ensure!(part.has_cases(), "the part `{}` has no case", part.name);
     }
@@ -142,13 +142,9 @@ fn trial(path: &str, run: impl FnOnce() + Send + 'static) -> Trial {
     let name = path.split_once("::").map_or(path, |(_, name)| name);
     let shown = name.to_owned();
     Trial::test(name, move || {
-        let begin = Instant::now();
         let attempt = Attempt::begin(&shown);
         run();
         attempt.pass();
-        if begin.elapsed().as_secs() >= SLOW_SECONDS {
-            eprintln!("{shown} took {} s", begin.elapsed().as_secs());
-        }
         Ok(())
     })
 }
@@ -160,6 +156,7 @@ fn chosen_trials() -> Vec<Trial> {
 /// Returns all trials that need no cluster. Long ones are first, so that short ones run beside them.
 fn trials() -> Vec<Trial> {
     let all = [
+        sweeps::trials(),
         differential::trials(),
         differential::corpus::trials(),
         servers::trials(),
@@ -183,10 +180,10 @@ fn trials() -> Vec<Trial> {
         helm::trials(),
         builder::trials(),
         monitoring::trials(),
-        hostile::trials(),
         new_component::trials(),
         semver::trials(),
         long::trials(),
+        real::lanes::trials(),
     ];
     all.into_iter().flatten().collect()
 }

@@ -46,11 +46,17 @@ fn the_steps_of_the_page_are_enough() {
     let manifest = fs::read_to_string(copy.join("Cargo.toml")).expect("a manifest");
     let (before, after) = manifest.split_once("[[bin]]\nname = \"cpgen\"").expect("the program");
     let manifest = format!("{before}[[bin]]\nname = \"cpgen-with-second-proxy\"{after}");
+    let manifest = manifest.replace("default-run = \"cpgen\"", "default-run = \"cpgen-with-second-proxy\"");
     fs::write(copy.join("Cargo.toml"), manifest).expect("a manifest");
 
     let target = Path::new(env!("CARGO_TARGET_TMPDIR")).parent().expect("the target folder");
-    let run = Command::new(env!("CARGO"))
-        .args(["run", "--quiet", "--offline", "--", "render", "-f", "/dev/null", "-s", "second-proxy", "-o", "name"])
+    // The libraries are those that the tests have compiled. One render does not pay for optimizing the copy.
+    let unoptimized = ["cpgen", "kafka-verdict", "kube-verdict"]
+        .map(|name| format!("--config=profile.test.package.{name}.opt-level=0"));
+    let run = crate::cargo::command()
+        .args(["run", "--quiet", "--offline", "--profile", "test"])
+        .args(unoptimized)
+        .args(["--", "render", "-f", "/dev/null", "-s", "second-proxy", "-o", "name"])
         .current_dir(&copy)
         .env("CARGO_TARGET_DIR", target)
         .output()

@@ -10,7 +10,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use crate::real::build::conda;
-use crate::support::binary::{Folder, finish, project};
+use crate::support::binary::{Folder, executable, finish, project};
 use crate::support::platform::{cpgen, profiles};
 
 trials![
@@ -18,11 +18,13 @@ trials![
     scripts_pass_shellcheck,
     kustomize_changes_nothing_that_is_rendered;
     long: a_release_has_the_licence_of_each_crate,
+    the_packages_install_and_render,
 ];
 
 /// The files in which pipelines have scripts.
-const PIPELINES: [&str; 8] = [
+const PIPELINES: [&str; 9] = [
     "action.yml",
+    ".github/actions/builds/action.yml",
     ".github/workflows/advisories.yml",
     ".github/workflows/ci.yml",
     ".github/workflows/long.yml",
@@ -34,7 +36,10 @@ const PIPELINES: [&str; 8] = [
 
 fn workflows_pass_actionlint() {
     let actionlint = conda::programs("actionlint", "actionlint=1.7.12").expect("actionlint").join("actionlint");
-    let workflows = PIPELINES.iter().filter(|path| path.contains("github")).map(|path| project(path));
+    let workflows = PIPELINES
+        .iter()
+        .filter(|path| path.contains("github") && !path.ends_with("action.yml"))
+        .map(|path| project(path));
     let run = Command::new(actionlint).args(workflows).output().expect("actionlint runs");
     assert!(run.status.success(), "{}{}", String::from_utf8_lossy(&run.stdout), String::from_utf8_lossy(&run.stderr));
 }
@@ -146,4 +151,12 @@ fn a_release_has_the_licence_of_each_crate() {
         let entry = format!("- {name} {}", rest.split(' ').next().expect("a version"));
         assert!(licenses.stdout.lines().any(|line| line == entry), "THIRD-PARTY-LICENSES lacks {name}");
     }
+}
+
+/// In the gate, the rehearsal checks that the packages have exactly the files that the build reads.
+fn the_packages_install_and_render() {
+    let mut rehearse = crate::cargo::without_its_variables(Command::new(project(".ci/release/rehearse")));
+    rehearse.args([executable(), "--install"]);
+    let run = finish(rehearse, b"");
+    assert!(run.code == 0 && run.stdout.contains("install and render"), "{}{}", run.stdout, run.stderr);
 }

@@ -13,6 +13,7 @@ use rayon::prelude::*;
 use serde_json::{Value, json};
 
 use crate::go;
+use crate::support::binary::project;
 use crate::support::platform::{Objects, named, profiles};
 use crate::workload::case::Case;
 use crate::workload::{kafka, own, security, shared};
@@ -141,7 +142,7 @@ impl Pod {
         // These pods run the real program that makes key stores, so their Secrets need a real pair.
         let pair = self.env.contains_key("CPGEN_KEY_STORES").then(|| {
             fs::create_dir_all(folder.join("etc/tls-agent")).expect("the folder is made");
-            let jar = concat!(env!("CARGO_MANIFEST_DIR"), "/templates/security/cpgen.jar");
+            let jar = project("templates/security/cpgen.jar");
             fs::copy(jar, folder.join("etc/tls-agent/cpgen.jar")).expect("the jar is copied");
             let made = rcgen::generate_simple_self_signed(["localhost".to_owned()]).expect("a pair");
             (made.cert.pem(), made.signing_key.serialize_pem())

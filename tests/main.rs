@@ -4,7 +4,6 @@ mod apply;
 mod change;
 mod check;
 mod commands;
-mod growth;
 mod import;
 mod model;
 mod passwords;
@@ -18,3 +17,7 @@ mod status;
 mod support;
 mod values;
 mod workload;
+
+/// The allocator of the binary.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -1,6 +1,6 @@
 //! kafka-verdict judges Avro schemas, and pairs of them, as Apache Avro does.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use kafka_verdict::schema::{Format, conflict, judge};
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use crate::differential::random::Random;
 use crate::properties::dependencies;
-use crate::support::binary::finish;
+use crate::support::binary::{finish, project};
 
 trials![schemas_are_judged_as_avro_does];
 
@@ -127,7 +127,7 @@ fn schemas_are_judged_as_avro_does() {
             && pair.iter().all(is_once)
     };
     let pairs: Vec<[String; 2]> = (0..PAIRS).map(pair).filter(is_settled).collect();
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("proof/avro");
+    let folder = project("proof/avro");
     let jars: PathBuf = dependencies("avro", &folder.join("pom.xml"), "jars", ("avro", AVRO));
     let mut java = crate::java::command();
     java.arg("-cp").arg(jars.join("*")).arg(folder.join("Avro.java"));

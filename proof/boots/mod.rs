@@ -11,6 +11,7 @@ use kube_verdict::rules::Rule;
 use serde_json::Value;
 
 use crate::properties::jars;
+use crate::support::binary::project;
 
 trials![nodes_stop_where_a_rule_says_so, java_stops_where_a_rule_says_so];
 
@@ -55,7 +56,7 @@ fn properties(example: &str) -> String {
 
 /// Starts a node for each file, in a network of its own, and returns why each one stopped. A reason is empty if it ran.
 fn reasons(release: &str, files: &[PathBuf]) -> Vec<String> {
-    let program = Path::new(env!("CARGO_MANIFEST_DIR")).join("proof/boots/Boots.java");
+    let program = project("proof/boots/Boots.java");
     let mut java = Command::new("unshare");
     java.args(["--map-root-user", "--net", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh", "java"]);
     java.args(crate::java::OPTIONS.split(' ')).arg("-cp").arg(jars(release).join("*")).arg(program).args(files);

@@ -15,12 +15,13 @@ use serde_json::Value;
 
 use crate::go;
 use crate::readback::decoded;
+use crate::support::binary::project;
 
 trials![types_are_judged_as_go_decodes_them];
 
 /// Returns the fixtures of Kubernetes' own round-trip tests, which have every field set.
 fn fixtures() -> Vec<Value> {
-    let module = concat!(env!("CARGO_MANIFEST_DIR"), "/proof/readback");
+    let module = project("proof/readback");
     let run = go::output(Command::new("go").args(["mod", "download", "-json", "k8s.io/api"]).current_dir(module));
     let said: Value = serde_json::from_slice(&run.stdout).expect("go prints JSON");
     let folder = PathBuf::from(said["Dir"].as_str().expect("the module's folder")).join("testdata/HEAD");

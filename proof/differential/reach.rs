@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::Path;
 
 use crate::differential::mutate::breaks;
 use crate::differential::report::folder;
 use crate::differential::run::Run;
 use crate::differential::seed::files;
 use crate::differential::tally::total;
+use crate::support::binary::project;
 
 /// From this number of mutants on, every rule of `breaks.yaml` must be broken.
 const SOME: usize = 10_000;
@@ -93,7 +93,7 @@ impl Reach {
 /// Returns the names of all rules: the kebab-case string literals in the code of the rules.
 fn names() -> BTreeSet<String> {
     let mut names = BTreeSet::new();
-    for path in files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/kube-verdict/src/validation"), "rs") {
+    for path in files(&project("crates/kube-verdict/src/validation"), "rs") {
         let text = fs::read_to_string(path).expect("Rust is text");
         for line in text.lines().filter(|line| !line.trim_start().starts_with("//")) {
             names.extend(line.split('"').skip(1).step_by(2).filter(|word| is_kebab(word)).map(str::to_owned));

@@ -8,6 +8,8 @@ use kube_verdict::source::Source;
 use kube_verdict::yaml::read;
 use serde_json::Value;
 
+use crate::support::binary::repository;
+
 /// The kinds that must have seeds.
 pub const KINDS: [(&str, &str); 25] = [
     ("v1", "ConfigMap"),
@@ -102,7 +104,7 @@ pub struct Seed {
 /// Returns all manifests of `seeds/` and `charts-out/` whose kind is in [`KINDS`] or [`ALSO`], without fields that the
 /// minor version does not know.
 pub fn seeds(minor: Minor) -> Vec<Seed> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = repository();
     let mut manifests = files(&root.join("crates/kube-verdict/tests/seeds"), "yaml");
     manifests.extend(files(&root.join("charts-out"), "yaml"));
     manifests.sort();

@@ -14,6 +14,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use crate::readback::decoded;
+use crate::support::binary::{executable, repository};
 
 trials![
     every_flag_and_every_defect_has_a_test;
@@ -26,13 +27,12 @@ pub fn work() -> PathBuf {
 }
 
 fn goldens() -> Vec<Value> {
-    let run =
-        Command::new("find").args(["charts-out", "-name", "*.yaml"]).current_dir(env!("CARGO_MANIFEST_DIR")).output();
+    let run = Command::new("find").args(["charts-out", "-name", "*.yaml"]).current_dir(repository()).output();
     let list = String::from_utf8(run.expect("find runs").stdout).unwrap();
     let mut files: Vec<&str> = list.lines().collect();
     files.sort_unstable();
     let read = |file: &&str| {
-        let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
+        let text = fs::read_to_string(repository().join(file)).unwrap();
         serde_yaml::from_str::<Value>(&text).expect("a golden is YAML")
     };
     files.iter().map(read).collect()
@@ -118,11 +118,8 @@ fn verdicts_agree_but_where_the_server_sides_with_cpgen() {
             .arg(schemas)
             .arg(&folder),
     );
-    let ours = judged(
-        Command::new(env!("CARGO_BIN_EXE_cpgen"))
-            .args(["validate", "--schemas-only", "--verbose", "-o", "json"])
-            .arg(&folder),
-    );
+    let ours =
+        judged(Command::new(executable()).args(["validate", "--schemas-only", "--verbose", "-o", "json"]).arg(&folder));
     assert_eq!(ours.len(), objects.len());
     assert_eq!(theirs.len(), objects.len());
     let decoded = decoded(&objects);

@@ -54,6 +54,7 @@ impl Attempt {
 
 impl Drop for Attempt {
     fn drop(&mut self) {
+        crate::times::record("proof", &self.case, self.begin.elapsed());
         // Cases read files of the tree, so it must be the commit at both ends.
         match self.commit.as_ref().filter(|_| tested_commit().is_some()) {
             Some(commit) => {

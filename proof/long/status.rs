@@ -36,11 +36,11 @@ fn short(commit: &str) -> &str {
     commit.get(..8).unwrap_or(commit)
 }
 
-/// Returns a row for each part, with the cases of those that are begun and incomplete. Also returns whether all cases passed.
-pub fn status(cases: &[String], outcomes: &[Outcome], commit: Option<&str>) -> (String, bool) {
+/// Returns a row for each part, with the cases of those that are begun and incomplete. Also returns whether all their cases passed.
+pub fn status(parts: &[Part], cases: &[String], outcomes: &[Outcome], commit: Option<&str>) -> (String, bool) {
     let mut text = format!("{:<18}{:>9}  last passed on  its cases took\n", "part", "passed");
     let is_passed = |case: &String| matches!(state(outcomes, commit, case), State::Passed(_));
-    for part in Part::all() {
+    for part in parts {
         let own: Vec<&String> = cases.iter().filter(|case| part.has(case)).collect();
         let passed = own.iter().filter(|case| is_passed(case)).count();
         text += &format!("{:<18}{:>9}", part.name, format!("{passed} of {}", own.len()));
@@ -60,6 +60,7 @@ pub fn status(cases: &[String], outcomes: &[Outcome], commit: Option<&str>) -> (
             }
         }
     }
+    let cases: Vec<&String> = cases.iter().filter(|case| parts.iter().any(|part| part.has(case))).collect();
     let passed = cases.iter().filter(|case| is_passed(case)).count();
     text += &match commit {
         Some(commit) => format!("\n{passed} of {} cases have passed on {}.\n", cases.len(), short(commit)),

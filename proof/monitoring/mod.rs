@@ -10,6 +10,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::real::prometheus::program;
+use crate::support::binary::project;
 use crate::support::platform::cpgen;
 
 trials![dashboards_have_the_form_that_grafana_reads; long: alerts_fire_in_time_and_not_without_reason, service_levels_are_what_the_probe_sees];
@@ -131,7 +132,7 @@ fn dashboards_have_the_form_that_grafana_reads() {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("grafana");
     fs::create_dir_all(&folder).unwrap();
     for name in ["package.json", "package-lock.json"] {
-        fs::copy(format!("{}/proof/monitoring/grafana/{name}", env!("CARGO_MANIFEST_DIR")), folder.join(name)).unwrap();
+        fs::copy(project(&format!("proof/monitoring/grafana/{name}")), folder.join(name)).unwrap();
     }
     let mut code = "import { type Dashboard, ThresholdsMode } from \"@grafana/schema\";\n".to_owned();
     for (metadata, version) in PLATFORMS {

@@ -17,6 +17,7 @@ use kube_verdict::source::Severity;
 use crate::real::Scope;
 use crate::real::build::cache::{Inputs, artefact};
 use crate::real::build::command::{command, run};
+use crate::support::binary::project;
 
 trials![values_are_refused_where_kafka_refuses_them, files_are_read_as_java_reads_them; long: tables_are_those_of_kafka];
 
@@ -29,7 +30,7 @@ pub const RELEASES: [&str; 18] = [
 const COPY: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("proof/properties")
+    project("proof/properties")
 }
 
 /// Returns the folder with the jars of a release. It is called like the minor version.
@@ -61,7 +62,7 @@ fn tables_are_those_of_kafka() {
     fs::create_dir_all(&output).expect("the folder is made");
     let status = java("tables").arg(&output).args(RELEASES.map(jars)).status().expect("java runs");
     assert!(status.success());
-    let data = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/kafka-verdict/data");
+    let data = project("crates/kafka-verdict/data");
     let mut different = Vec::new();
     for entry in fs::read_dir(&output).expect("the tables are there") {
         let made = entry.expect("the tables are there").path();

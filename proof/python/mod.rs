@@ -10,6 +10,8 @@ use std::sync::OnceLock;
 
 use libtest_mimic::Trial;
 
+use crate::support::binary::project;
+
 const REQUIREMENTS: &str = include_str!("requirements.txt");
 
 pub fn trials() -> Vec<Trial> {
@@ -27,9 +29,9 @@ fn python(program: &str) -> PathBuf {
         }
         let _ = fs::remove_dir_all(&folder);
         run(Command::new("python3").args(["-m", "venv"]).arg(&folder));
-        let list = concat!(env!("CARGO_MANIFEST_DIR"), "/proof/python/requirements.txt");
+        let list = project("proof/python/requirements.txt");
         let pip = folder.join("bin/pip");
-        run(Command::new(pip).args(["install", "--quiet", "--disable-pip-version-check", "-r", list]));
+        run(Command::new(pip).args(["install", "--quiet", "--disable-pip-version-check", "-r"]).arg(list));
         fs::write(mark, REQUIREMENTS).unwrap();
         folder
     });

@@ -16,6 +16,7 @@ use super::answers::{answers, is_equal};
 use super::kubectl_takes;
 use crate::differential::random::Random;
 use crate::differential::seed;
+use crate::support::binary::repository;
 
 trials![mutated_documents_are_what_kubectl_takes];
 
@@ -43,7 +44,7 @@ fn documents() -> Vec<String> {
         let texts = seed::manifests(folder).iter().map(text).collect::<Vec<_>>();
         texts.iter().flat_map(|text| text.split("\n---")).map(|document| document.to_owned() + "\n").collect()
     };
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = repository();
     let own = ["crates/kube-verdict/tests/seeds", "charts-out", "values"];
     let mut found: Vec<String> = own.iter().flat_map(|folder| documents(&root.join(folder))).collect();
     // Go takes the keys `0.0` and `-0.0` for one, and serde_json has no number for `1e400`.

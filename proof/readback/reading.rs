@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use super::answers::{Answer, answers, is_equal};
 use super::kubectl_takes;
+use crate::support::binary::project;
 
 trials![recorded_answers_are_those_of_kubectl];
 
@@ -18,7 +19,7 @@ fn recorded_answers_are_those_of_kubectl() {
         let lines = recorded.into_iter().zip(theirs).map(|(answer, kubectl)| {
             serde_json::to_string(&Answer { kubectl, ..answer }).expect("an answer is JSON") + "\n"
         });
-        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/kube-verdict/tests/yaml/kubectl.jsonl");
+        let file = project("crates/kube-verdict/tests/yaml/kubectl.jsonl");
         return fs::write(file, lines.collect::<String>()).expect("the answers are written");
     }
     for (answer, theirs) in recorded.iter().zip(theirs) {

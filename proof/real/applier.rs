@@ -10,6 +10,7 @@ use anyhow::{Result, ensure};
 
 use crate::real::cluster::Cluster;
 use crate::real::platform::Platform;
+use crate::support::binary::executable;
 
 /// No case waits longer for one line.
 const LIMIT: Duration = Duration::from_secs(1800);
@@ -29,7 +30,7 @@ impl Applier {
     pub fn command(cluster: &Cluster, verb: &str, arguments: &[&str]) -> Result<Applier> {
         static RUNS: AtomicU32 = AtomicU32::new(1);
         let log = cluster.folder().join(format!("logs/apply-{:02}.log", RUNS.fetch_add(1, Ordering::Relaxed)));
-        let mut command = cluster.command(env!("CARGO_BIN_EXE_cpgen"))?;
+        let mut command = cluster.command(executable())?;
         command.args([verb, "--yes"]).args(arguments).current_dir(cluster.folder()).stdin(Stdio::null());
         if !arguments.contains(&"--timeout") {
             command.args(["--timeout", "6m"]);

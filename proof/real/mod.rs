@@ -1,7 +1,7 @@
 //! Tests the rendered manifests on a real Kubernetes with real Kafka: admission, scheduling, start, rollouts and
 //! failures.
 //!
-//! `cargo test --test proof -- real` runs the core. `CPGEN_REAL=all` runs everything, on both versions and with all
+//! `cargo test --test proof -- real` runs the cases of the gate. `CPGEN_REAL=all` runs everything, on both versions and with all
 //! control runs, and `.ci/long` does so in parts. `CPGEN_REAL=existing` uses the cluster of the current kubeconfig.
 
 mod applier;
@@ -10,6 +10,7 @@ mod cases;
 mod client;
 pub mod cluster;
 mod gitops;
+pub mod lanes;
 mod platform;
 pub mod prometheus;
 mod sandbox;
@@ -21,9 +22,10 @@ mod timeline;
 mod values;
 mod watch;
 
+use std::collections::BTreeSet;
+
 use anyhow::{Result, bail};
 use libtest_mimic::Arguments;
-use sandbox::Part;
 
 pub use cases::{long_titles, run, trials};
 pub use sandbox::{Sandbox, is_inside};
@@ -32,7 +34,7 @@ pub use sandbox::{Sandbox, is_inside};
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Scope {
     /// The cases that every change has to pass.
-    Core,
+    Gate,
     /// All cases, on both versions of Kubernetes.
     All,
     /// The cases that work on an existing cluster.
@@ -43,10 +45,10 @@ impl Scope {
     /// Reads the scope from `CPGEN_REAL`.
     pub fn from_environment() -> Result<Scope> {
         match std::env::var("CPGEN_REAL").as_deref() {
-            Ok("core") | Err(_) => Ok(Scope::Core),
+            Ok("gate") | Err(_) => Ok(Scope::Gate),
             Ok("all") => Ok(Scope::All),
             Ok("existing") => Ok(Scope::Existing),
-            Ok(other) => bail!("CPGEN_REAL is `{other}`: write core, all or existing"),
+            Ok(other) => bail!("CPGEN_REAL is `{other}`: write gate, all or existing"),
         }
     }
 
@@ -74,11 +76,9 @@ pub fn prepare(scope: Scope, arguments: &Arguments) -> Result<()> {
     cases::prepare(&chosen)
 }
 
-/// Prepares the chosen cases, and starts them in one sandbox or in two: cases without real nodes use the time that the others
-/// spend waiting.
+/// Prepares the chosen cases, and starts their sandboxes. Each uses the time that the others spend waiting.
 pub fn start(scope: Scope, arguments: &Arguments) -> Result<Vec<Sandbox>> {
     prepare(scope, arguments)?;
-    let chosen = cases::chosen(scope, arguments);
-    let is_needed = |part: &Part| chosen.iter().any(|(case, _)| case.shape.part() == *part);
-    [Part::RealNodes, Part::Beside].into_iter().filter(is_needed).map(Sandbox::start).collect()
+    let parts = BTreeSet::from_iter(lanes::assign(&cases::chosen(scope, arguments), lanes::is_side_by_side()));
+    parts.into_iter().map(Sandbox::start).collect()
 }

@@ -1,6 +1,6 @@
 //! A platform that is deployed like a user would do it: `cpgen render | kubectl apply -f -`.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
@@ -10,6 +10,7 @@ use serde_json::Value;
 use crate::real::cluster::Cluster;
 use crate::real::cluster::api::{has, name};
 use crate::real::cluster::process::{run, wait};
+use crate::support::binary::{executable, repository};
 
 /// The arguments of `cpgen render`, and the target namespace.
 #[derive(Clone, Debug)]
@@ -82,18 +83,18 @@ impl Platform {
 
     /// Returns the rendered manifests.
     pub fn render(&self) -> Result<String> {
-        run(Command::new(env!("CARGO_BIN_EXE_cpgen")).arg("render").args(&self.arguments))
+        run(Command::new(executable()).arg("render").args(&self.arguments))
     }
 
     /// Returns what `cpgen show` prints.
     pub fn show(&self, what: &[&str]) -> Result<String> {
-        run(Command::new(env!("CARGO_BIN_EXE_cpgen")).arg("show").args(what).args(&self.arguments))
+        run(Command::new(executable()).arg("show").args(what).args(&self.arguments))
     }
 
     /// Writes the stages of `cpgen plan` to a folder.
     pub fn plan(&self, what: &str, folder: &Path) -> Result<String> {
         let plan = ["plan", what, "--output-dir"];
-        run(Command::new(env!("CARGO_BIN_EXE_cpgen")).args(plan).arg(folder).args(&self.arguments))
+        run(Command::new(executable()).args(plan).arg(folder).args(&self.arguments))
     }
 
     /// Returns the addresses for clients.
@@ -227,5 +228,5 @@ pub fn make_namespace(cluster: &Cluster, name: &str, modes: &[&str]) -> Result<(
 
 /// Returns the path of a file in the project.
 pub fn project(path: &str) -> String {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path).display().to_string()
+    repository().join(path).display().to_string()
 }

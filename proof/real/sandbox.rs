@@ -62,10 +62,12 @@ pub fn cgroup(folder: &Path) -> String {
 }
 
 /// The part of the cases that runs in one sandbox.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
     /// Cases on real nodes.
     RealNodes,
+    /// Cases on the real nodes of a second cluster.
+    MoreRealNodes,
     /// Cases without real nodes. They run in parallel to the others.
     Beside,
 }
@@ -74,12 +76,13 @@ impl Part {
     /// Returns the part of this process; `None` outside a sandbox.
     pub fn of_process() -> Option<Part> {
         let name = std::env::var(PART).ok()?;
-        [Part::RealNodes, Part::Beside].into_iter().find(|part| part.name() == name)
+        [Part::RealNodes, Part::MoreRealNodes, Part::Beside].into_iter().find(|part| part.name() == name)
     }
 
     fn name(self) -> &'static str {
         match self {
             Part::RealNodes => "real-nodes",
+            Part::MoreRealNodes => "more-nodes",
             Part::Beside => "beside",
         }
     }
@@ -89,7 +92,7 @@ impl Part {
     /// highest weight.
     fn weights(self) -> [&'static str; 2] {
         match self {
-            Part::RealNodes => ["100000", "10000"],
+            Part::RealNodes | Part::MoreRealNodes => ["100000", "10000"],
             Part::Beside => ["10000", "1000"],
         }
     }

@@ -39,7 +39,7 @@ impl Stand {
             let cluster = cluster.context("no cluster")?;
             let kube_version = match scope {
                 Scope::Existing => known_version(&cluster)?,
-                Scope::Core | Scope::All => minor.name().to_owned(),
+                Scope::Gate | Scope::All => minor.name().to_owned(),
             };
             *place = Some(Stand { cluster, minor, kube_version, shape, standing: Vec::new(), is_spent: false });
         }

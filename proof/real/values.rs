@@ -1,13 +1,13 @@
 //! Random valid values, combined from settings of the tests for single keys.
 
 use std::io::Write;
-use std::path::Path;
 use std::process::{Command, Output, Stdio};
 use std::sync::OnceLock;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
+use crate::support::binary::{executable, project};
 use crate::support::platform::merged;
 use crate::workload::case::{Case, Expect, platforms};
 use crate::workload::{kafka, own, shared};
@@ -54,8 +54,8 @@ pub fn render(values: &Value, namespace: &str, name: &str, kube_version: &str) -
 
 /// Imports values of cp-helm-charts and renders the result.
 pub fn import(case: &crate::chart_values::Case, namespace: &str, kube_version: &str) -> Result<String> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/import/values");
-    let mut import = Command::new(env!("CARGO_BIN_EXE_cpgen"));
+    let folder = project("tests/import/values");
+    let mut import = Command::new(executable());
     import.args(["import", "cp-helm-charts"]).args(case.files.iter().map(|file| folder.join(file)));
     let imported = import.args(["--release", "rel", "-n", namespace]).args(case.more).output()?;
     ensure!(imported.status.success(), "{:?}: {}", case.files, String::from_utf8_lossy(&imported.stderr));
@@ -66,7 +66,7 @@ pub fn import(case: &crate::chart_values::Case, namespace: &str, kube_version: &
 
 /// Runs `cpgen render -f -` with `values` on standard input.
 fn feed(arguments: &[&str], values: &[u8]) -> Result<Output> {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_cpgen"))
+    let mut child = Command::new(executable())
         .args(["render", "-f", "-"])
         .args(arguments)
         .stdin(Stdio::piped())

@@ -15,6 +15,7 @@ use std::path::PathBuf;
 use kube_verdict::schema::Minor;
 
 use crate::go;
+use crate::support::binary::project;
 
 trials![
     ; long:
@@ -27,7 +28,7 @@ trials![
 const RELEASES: [&str; 8] = ["1.30.14", "1.31.14", "1.32.2", "1.33.13", "1.34.4", "1.35.4", "1.36.3", "1.37.2"];
 
 fn committed(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("crates/kube-verdict/src/schema/tables").join(name)
+    project("crates/kube-verdict/src/schema/tables").join(name)
 }
 
 fn compare(name: &str, made: &[u8]) {

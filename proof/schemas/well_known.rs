@@ -11,6 +11,7 @@ use miniz_oxide::deflate::compress_to_vec;
 use serde_json::{Value, json};
 
 use super::go;
+use crate::support::binary::project;
 
 /// Projects whose Go module contains the definitions: name, module, version and folder.
 const PUBLISHED: [(&str, &str, &str, &str); 6] = [
@@ -67,7 +68,7 @@ fn flux() -> PathBuf {
 }
 
 fn flux_module() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("proof/schemas/flux")
+    project("proof/schemas/flux")
 }
 
 /// Returns the modules with the API of Flux and their versions.

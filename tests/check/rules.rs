@@ -9,7 +9,7 @@ use std::process::Command;
 use cpgen::rules::rules;
 use kube_verdict::rules::Rule;
 
-use crate::support::binary::{Folder, Run, finish, project};
+use crate::support::binary::{Folder, Run, executable, finish, project};
 
 /// Runs an example: a values file, or a shell session with lines that begin with `$ `. In a session, the comment
 /// `# FILE: TEXT` is a file. Returns `None` if the session has other comments.
@@ -29,7 +29,7 @@ fn run(example: &str) -> Option<Run> {
         script += "cpgen render -f values.yaml\n";
     }
     let mut command = Command::new("bash");
-    let cpgen = Path::new(env!("CARGO_BIN_EXE_cpgen")).parent().expect("a folder").display();
+    let cpgen = Path::new(executable()).parent().expect("a folder").display();
     command.args(["-c", &script]).current_dir(&folder.0).env_clear().env("PATH", format!("{cpgen}:/usr/bin:/bin"));
     Some(finish(command, b""))
 }

@@ -7,7 +7,7 @@ use cpgen::emit::report::ReportFormat;
 use kube_verdict::source::is_hidden;
 use serde_json::Value;
 
-use crate::support::binary::{Folder, Run, finish, project};
+use crate::support::binary::{Folder, Run, executable, finish, project};
 use crate::support::report::formats;
 
 const GOOD: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: ns}\ndata: {x: z}\n";
@@ -20,7 +20,7 @@ fn folder() -> Folder {
 /// Returns a command that can use only so much memory. It aborts, and has no exit code, if that is not enough.
 fn limited(folder: &Folder, kibibytes: usize, args: &[&str]) -> Command {
     let mut command = Command::new("bash");
-    command.args(["-c", &format!("ulimit -d {kibibytes}; exec \"$0\" \"$@\""), env!("CARGO_BIN_EXE_cpgen")]);
+    command.args(["-c", &format!("ulimit -d {kibibytes}; exec \"$0\" \"$@\""), executable()]);
     command.args(args).current_dir(&folder.0);
     command
 }

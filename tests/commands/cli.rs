@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::support::binary::{Folder, Run, SMALL, finish, project};
+use crate::support::binary::{Folder, Run, SMALL, executable, finish, project};
 
 fn ok(run: Run) -> String {
     assert_eq!((run.code, run.stderr.as_str()), (0, ""), "{}", run.stdout);
@@ -387,8 +387,7 @@ fn a_full_disk_leaves_the_directory_as_it_was() {
     assert_eq!(folder.run(&["render", "-f", "a.yaml", "--output-dir", "out"]).code, 0);
     let all = || folder.files().iter().map(|file| (file.clone(), folder.read(file))).collect::<Vec<_>>();
     let before = all();
-    let script =
-        format!("trap '' XFSZ; ulimit -f 2; exec {} render -f b.yaml --output-dir out", env!("CARGO_BIN_EXE_cpgen"));
+    let script = format!("trap '' XFSZ; ulimit -f 2; exec {} render -f b.yaml --output-dir out", executable());
     let mut command = Command::new("bash");
     command.args(["-c", &script]).current_dir(&folder.0);
     let said = refused(finish(command, b""), 3);
@@ -875,7 +874,7 @@ fn colours_come_only_where_they_are_asked_for() {
 #[test]
 fn a_reader_that_leaves_early_is_no_error() {
     let folder = Folder::new();
-    let script = format!("{} render -f /dev/null | head -1; echo ${{PIPESTATUS[0]}}", env!("CARGO_BIN_EXE_cpgen"));
+    let script = format!("{} render -f /dev/null | head -1; echo ${{PIPESTATUS[0]}}", executable());
     let mut command = Command::new("bash");
     command.args(["-c", &script]).current_dir(&folder.0);
     let run = finish(command, b"");

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::support::binary::{Folder, Run, finish};
+use crate::support::binary::{Folder, Run, executable, finish};
 use crate::support::platform::{Objects, named};
 
 /// Runs cpgen, and expects success and an empty standard error. Returns standard output.
@@ -179,7 +179,7 @@ fn a_terminal_has_colours() {
     let folder = Folder::new();
     for (setting, expected) in [("", true), ("NO_COLOR= ", true), ("NO_COLOR=1 ", false)] {
         for (flag, expected) in [("", expected), (" --color never", false), (" --color always", true)] {
-            let program = env!("CARGO_BIN_EXE_cpgen");
+            let program = executable();
             let mut script = Command::new("script");
             let line = format!("{setting}{program} render -f /dev/null --set kafka.replica=3{flag}");
             script.args(["-qec", &line, "/dev/null"]).current_dir(&folder.0).env_clear();

@@ -118,6 +118,12 @@ fn grows_with_its_input(title: &str, run: impl Fn(usize) -> String) {
 }
 
 #[test]
+fn bytes_and_steps_are_counted() {
+    let [bytes, steps] = cost(|| reports(POD));
+    assert!(bytes > 0 && steps > 0, "{bytes} bytes and {steps} steps");
+}
+
+#[test]
 fn validate_takes_time_and_memory_in_proportion() {
     for row in rows() {
         grows_with_its_input(row.0, |size| reports(&row.text(0..size)));

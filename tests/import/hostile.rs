@@ -127,8 +127,7 @@ fn anything() -> impl Strategy<Value = serde_json::Value> {
 }
 
 fn config(cases: u32) -> ProptestConfig {
-    let persistence =
-        proptest::test_runner::FileFailurePersistence::Direct("tests/import/hostile.proptest-regressions");
+    let persistence = proptest::test_runner::FileFailurePersistence::Direct("import/hostile.proptest-regressions");
     ProptestConfig { cases, failure_persistence: Some(Box::new(persistence)), ..ProptestConfig::default() }
 }
 

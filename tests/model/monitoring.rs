@@ -6,6 +6,7 @@ use cpgen::monitoring::{Scope, alerts, dashboards, metrics, names, objectives};
 use regex::Regex;
 use serde_json::{Value, json};
 
+use crate::support::binary::project;
 use crate::support::platform::{Objects, cpgen, merged};
 
 #[test]
@@ -79,9 +80,9 @@ fn the_page_about_metrics_has_all_of_them() {
     let used: BTreeSet<&str> =
         queries.chain(dashboards().iter().flat_map(|dashboard| dashboard.queries())).flat_map(names).collect();
     assert_eq!(used, known, "src/monitoring/metrics.yaml describes the metrics in alerts and dashboards");
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/reference/metrics.md");
+    let path = project("docs/reference/metrics.md");
     if std::env::var_os("CPGEN_BLESS").is_some() {
-        std::fs::write(path, &page).unwrap();
+        std::fs::write(&path, &page).unwrap();
     }
     assert_eq!(std::fs::read_to_string(path).unwrap(), page, "run `CPGEN_BLESS=1 cargo test monitoring`");
 }
@@ -93,7 +94,7 @@ fn exporters_read_the_beans_of_all_metrics() {
     let patterns: Vec<String> = templates
         .iter()
         .flat_map(|component| {
-            let path = format!("{}/templates/{component}/exporter.yaml", env!("CARGO_MANIFEST_DIR"));
+            let path = project(&format!("templates/{component}/exporter.yaml"));
             let rules: Value = serde_yaml::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
             let list = rules["whitelistObjectNames"].as_array().unwrap().clone();
             list.into_iter().map(|pattern| pattern.as_str().unwrap().to_owned())

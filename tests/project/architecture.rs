@@ -8,6 +8,8 @@ use std::path::{Path, PathBuf};
 use cpgen::model::Values;
 use cpgen::model::component::COMPONENTS;
 
+use crate::support::binary::repository;
+
 /// Each top-level module of a package, and the other modules that it may import.
 type Table = &'static [(&'static str, &'static [&'static str])];
 
@@ -125,10 +127,6 @@ struct File {
     code: String,
 }
 
-fn root() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
-}
-
 fn walk(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
@@ -146,7 +144,7 @@ fn all_sources() -> Vec<File> {
 }
 
 fn sources_of(folder: &str) -> Vec<File> {
-    let folder = root().join(folder);
+    let folder = repository().join(folder);
     let mut paths = Vec::new();
     walk(&folder, &mut paths);
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "rs"));
@@ -272,7 +270,7 @@ fn crossings(folder: &str, names: &BTreeSet<String>) -> Vec<String> {
 
 /// Returns the names of the modules in a folder of `src/`, without `mod`.
 fn modules(folder: &str) -> BTreeSet<String> {
-    let entries = fs::read_dir(root().join("src").join(folder)).unwrap().map(|entry| entry.unwrap().path());
+    let entries = fs::read_dir(repository().join("src").join(folder)).unwrap().map(|entry| entry.unwrap().path());
     let names = entries.map(|path| path.file_stem().unwrap().to_str().unwrap().to_string());
     names.filter(|name| name != "mod").collect()
 }
@@ -298,7 +296,7 @@ fn components_are_the_folders_on_disk() {
     let mut modelled: BTreeSet<String> = modules("model/component").iter().map(|name| name.replace('_', "-")).collect();
     modelled.remove("derived");
     assert_eq!(listed, modelled, "COMPONENTS and src/model/component/");
-    let mut drawn: BTreeSet<String> = fs::read_dir(root().join("templates"))
+    let mut drawn: BTreeSet<String> = fs::read_dir(repository().join("templates"))
         .unwrap()
         .map(|entry| entry.unwrap().file_name().to_str().unwrap().to_string())
         .collect();

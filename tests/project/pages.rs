@@ -8,7 +8,7 @@ use std::process::Command;
 
 use rayon::prelude::*;
 
-use crate::support::binary::project;
+use crate::support::binary::{executable, project};
 use crate::support::pages::{Page, pages};
 
 /// Creates a folder for the commands of a page. Returns it, a `PATH` that finds cpgen, and the functions of bash that stand
@@ -20,7 +20,7 @@ fn workplace(page: &Page) -> (PathBuf, String, String) {
     // There is no Helm release. This stand-in for helm prints the manifest of one.
     let manifest = project("tests/import/chart/default.yaml");
     let tools = format!("helm() {{ [ \"$*\" = 'get manifest rel -n kafka' ] && cat '{}'; }}\n", manifest.display());
-    let binary = Path::new(env!("CARGO_BIN_EXE_cpgen")).parent().expect("a folder of binaries");
+    let binary = Path::new(executable()).parent().expect("a folder of binaries");
     (folder, format!("{}:{}", binary.display(), env!("PATH")), tools)
 }
 
@@ -184,7 +184,7 @@ fn named_keys_exist() {
     let words = pages.iter().flat_map(|page| page.prose()).flat_map(|line| line.split('`').skip(1).step_by(2));
     let keys: std::collections::BTreeSet<&str> = words.filter(is_key).collect();
     let is_known = |key: &&&str| {
-        let explain = Command::new(env!("CARGO_BIN_EXE_cpgen")).args(["explain", key]).output().expect("cpgen runs");
+        let explain = Command::new(executable()).args(["explain", key]).output().expect("cpgen runs");
         explain.status.success()
     };
     let unknown: Vec<&&str> = keys.iter().filter(|key| !is_known(key)).collect();

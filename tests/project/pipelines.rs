@@ -7,12 +7,12 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use crate::support::binary::{Folder, Run, SMALL, finish, project};
+use crate::support::binary::{Folder, Run, SMALL, executable, finish, project};
 use crate::support::pages::pages;
 
 /// Runs a program in the folder. It finds cpgen, and no settings of the user.
 fn run(folder: &Folder, program: impl AsRef<OsStr>, args: &[&str]) -> Run {
-    let binaries = Path::new(env!("CARGO_BIN_EXE_cpgen")).parent().expect("a folder of binaries");
+    let binaries = Path::new(executable()).parent().expect("a folder of binaries");
     let mut command = Command::new(program);
     command.args(args).current_dir(&folder.0).env_clear();
     command.env("PATH", format!("{}:/usr/bin:/bin", binaries.display()));

@@ -7,7 +7,7 @@ use std::process::Command;
 use std::sync::LazyLock;
 
 use super::{keys, names};
-use crate::support::binary::{Folder, finish, project};
+use crate::support::binary::{Folder, executable, finish, project, repository};
 
 /// The list of all releases, oldest first.
 const LIST: &str = "tests/releases/programs.rs";
@@ -41,7 +41,7 @@ fn record(release: &str) {
     }
     let mut session = Session::of(release);
     if let Some(binary) = std::env::var_os("CPGEN_BINARY") {
-        session.binary = fs::canonicalize(binary).expect("CPGEN_BINARY exists").into();
+        session.binary = fs::canonicalize(repository().join(binary)).expect("CPGEN_BINARY exists").into();
     }
     fs::create_dir_all(home.join("manifests")).unwrap();
     for file in session.platforms() {
@@ -69,7 +69,7 @@ impl Session {
     pub fn of(release: &str) -> Session {
         let folder = Folder::new();
         copy(release, &folder.0);
-        Session { folder, release: release.to_owned(), binary: env!("CARGO_BIN_EXE_cpgen").into() }
+        Session { folder, release: release.to_owned(), binary: executable().into() }
     }
 
     /// Returns the names of the files in `values/` that describe a platform.

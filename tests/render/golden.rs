@@ -6,16 +6,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
+use crate::support::binary::repository;
 use crate::support::platform::{cpgen, profiles};
 
 const HOW: &str = "run `CPGEN_BLESS=1 cargo test golden` and look at `git diff` before you commit";
 
 /// Generated files, and the argument of `cpgen show` that prints each.
 const GENERATED: &[(&str, &str)] = &[("values/default.yaml", "values"), ("values/values.schema.json", "schema")];
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-}
 
 /// Writes all golden files again, once, if `CPGEN_BLESS` is set.
 fn bless() {
@@ -25,19 +22,20 @@ fn bless() {
             return;
         }
         for (file, what) in GENERATED {
-            fs::write(root().join(file), shown(what)).unwrap();
+            fs::write(repository().join(file), shown(what)).unwrap();
         }
         for profile in profiles() {
-            render(&profile, &root().join("charts-out").join(profile.as_str()));
+            render(&profile, &repository().join("charts-out").join(profile.as_str()));
         }
         for stale in golden_folders().into_iter().filter(|name| !profiles().contains(name)) {
-            fs::remove_dir_all(root().join("charts-out").join(stale)).unwrap();
+            fs::remove_dir_all(repository().join("charts-out").join(stale)).unwrap();
         }
     });
 }
 
 fn golden_folders() -> Vec<String> {
-    let entries = fs::read_dir(root().join("charts-out")).unwrap_or_else(|error| panic!("charts-out/: {error}; {HOW}"));
+    let entries =
+        fs::read_dir(repository().join("charts-out")).unwrap_or_else(|error| panic!("charts-out/: {error}; {HOW}"));
     let mut names: Vec<String> =
         entries.map(|entry| entry.unwrap().file_name().to_str().unwrap().to_string()).collect();
     names.sort();
@@ -94,7 +92,7 @@ fn charts_out_is_what_every_profile_renders_to() {
             fs::remove_dir_all(&fresh).unwrap();
         }
         render(&profile, &fresh);
-        let (golden, rendered) = (tree(&root().join("charts-out").join(&profile)), tree(&fresh));
+        let (golden, rendered) = (tree(&repository().join("charts-out").join(&profile)), tree(&fresh));
         assert!(rendered.len() > 10, "{profile} renders {} files only", rendered.len());
         for (path, text) in &rendered {
             let name = format!("charts-out/{profile}/{}", path.display());
@@ -114,7 +112,7 @@ fn charts_out_is_what_every_profile_renders_to() {
 fn generated_files_are_what_show_prints() {
     bless();
     for (path, what) in GENERATED {
-        let file = fs::read_to_string(root().join(path)).unwrap_or_default();
+        let file = fs::read_to_string(repository().join(path)).unwrap_or_default();
         let printed = shown(what);
         assert!(file == printed, "{path} is stale, {}; {HOW}", difference(&file, &printed));
     }

@@ -6,7 +6,7 @@ use std::process::Command;
 use serde_json::Value;
 
 use super::site::{Site, name};
-use crate::support::binary::{Folder, finish};
+use crate::support::binary::{Folder, executable, finish};
 
 /// Stands in for kubectl and argocd, and prints its arguments.
 const ECHO: &str = "#!/bin/bash\nprintf '%s\\n' \"${0##*/}\" \"$@\"\n";
@@ -33,7 +33,7 @@ pub fn run(site: &Site, finding: &Value) {
         tools.write(tool, ECHO);
         std::fs::set_permissions(tools.0.join(tool), PermissionsExt::from_mode(0o755)).unwrap();
     }
-    symlink(env!("CARGO_BIN_EXE_cpgen"), tools.0.join("cpgen")).unwrap();
+    symlink(executable(), tools.0.join("cpgen")).unwrap();
     let mut shell = Command::new("/bin/bash");
     shell.args(["-c", next]).current_dir(&empty.0).env("PATH", &tools.0);
     let run = finish(shell, b"");

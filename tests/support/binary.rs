@@ -1,9 +1,11 @@
 //! Runs the real binary in a temporary folder.
 
 use std::fs;
-use std::io::Write;
+use std::io::{ErrorKind, Write};
+use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// Values that render quickly: one component and an external Kafka.
@@ -86,7 +88,7 @@ impl Folder {
 
     /// Returns a cpgen command that runs in the folder, without environment variables for colours or languages.
     pub fn command(&self, args: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_cpgen"));
+        let mut command = Command::new(executable());
         command.args(args).current_dir(&self.0).env_clear().env("PATH", "/usr/bin:/bin");
         command
     }
@@ -119,5 +121,24 @@ pub fn finish(mut command: Command, input: &[u8]) -> Run {
 
 /// Returns the path of a file in this repository.
 pub fn project(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
+    repository().join(path)
+}
+
+/// Returns the root folder of this repository.
+pub fn repository() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("tests/ is in the repository")
+}
+
+/// Returns the path of the binary under test. It is a link called `cpgen`, alone in a folder that tests can put on the `PATH`.
+pub fn executable() -> &'static str {
+    static LINK: LazyLock<String> = LazyLock::new(|| {
+        let folder = Path::new(env!("CARGO_BIN_EXE_cpgen-under-test")).with_file_name("under-test");
+        fs::create_dir_all(&folder).expect("the folder is made");
+        let link = folder.join("cpgen");
+        if let Err(error) = symlink("../cpgen-under-test", &link) {
+            assert_eq!(error.kind(), ErrorKind::AlreadyExists, "{}: {error}", link.display());
+        }
+        link.display().to_string()
+    });
+    &LINK
 }

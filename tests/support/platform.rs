@@ -5,6 +5,8 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Map, Value, json};
 
+use super::binary::{executable, project, repository};
+
 /// The result of a run.
 pub struct Run {
     pub code: i32,
@@ -14,9 +16,9 @@ pub struct Run {
 
 /// Runs the program in the project's folder with `input` on standard input.
 pub fn cpgen(args: &[&str], input: &str) -> Run {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_cpgen"))
+    let mut child = Command::new(executable())
         .args(args)
-        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .current_dir(repository())
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
@@ -34,7 +36,7 @@ pub fn cpgen(args: &[&str], input: &str) -> Run {
 
 /// Returns the names of the profiles in `values/`.
 pub fn profiles() -> Vec<String> {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/values");
+    let folder = project("values");
     let entries = std::fs::read_dir(folder).expect("values/ is there");
     let paths = entries.map(|entry| entry.expect("values/ can be read").path());
     let yaml = paths.filter(|path| path.extension().is_some_and(|end| end == "yaml"));

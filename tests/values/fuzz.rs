@@ -10,6 +10,7 @@ use proptest::test_runner::FileFailurePersistence;
 use rayon::{ThreadPool, ThreadPoolBuilder};
 use serde_json::{Value, json};
 
+use crate::support::binary::project;
 use crate::support::corridor;
 use crate::support::judging;
 use crate::support::settings::{self, Field, Kind, NAME, put};
@@ -36,7 +37,7 @@ fn run(files: &[(&str, &[u8])]) -> Result<String, Findings> {
 
 fn config(cases: u32) -> ProptestConfig {
     // Failed cases are kept beside this file, as in the other property tests.
-    let persistence = FileFailurePersistence::Direct("tests/values/fuzz.proptest-regressions");
+    let persistence = FileFailurePersistence::Direct("values/fuzz.proptest-regressions");
     ProptestConfig { cases, failure_persistence: Some(Box::new(persistence)), ..ProptestConfig::default() }
 }
 
@@ -330,7 +331,7 @@ proptest! {
         piece in prop::sample::select(PIECES),
     ) {
         let name = ["enterprise", "zookeeper", "laptop", "tweets"][which];
-        let path = format!("{}/values/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
+        let path = project(&format!("values/{name}.yaml"));
         let text = std::fs::read_to_string(path).expect("a values file");
         let mut characters: Vec<char> = text.chars().collect();
         let start = at.index(characters.len());

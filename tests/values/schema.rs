@@ -5,6 +5,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
+use crate::support::binary::project;
 use crate::support::pages::pages;
 use crate::support::platform::{at, cpgen, profiles};
 
@@ -39,7 +40,7 @@ fn unset(values: &Value) -> Value {
 fn right() -> BTreeMap<String, Value> {
     let mut all = BTreeMap::new();
     for profile in profiles() {
-        let text = fs::read_to_string(format!("{}/values/{profile}.yaml", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let text = fs::read_to_string(project(&format!("values/{profile}.yaml"))).unwrap();
         all.insert(format!("values/{profile}.yaml"), yaml(&text));
     }
     let schema = schema();

@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::case::{Case, case, refused};
+use crate::support::binary::project;
 use crate::support::instance::{Instance, holds};
 use crate::support::platform::{at, merged, named};
 
@@ -229,7 +230,7 @@ fn ksql() -> Vec<Case> {
             && i.property("ksql.queries.file") == Some("/etc/cpgen/queries/queries.sql")
     };
     let text = |i: &Instance| i.objects.file(&format!("{}-queries", i.name), "queries.sql").to_string();
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/workload/queries.sql");
+    let file = project("tests/workload/queries.sql");
     let elsewhere = json!({ "name": "own", "key": "k.sql" });
     // Clusters inherit the mode of their section, but not its queries.
     let inherited = json!({ "ksql": { "clusters": { "extra": { "mode": "interactive" } } } });

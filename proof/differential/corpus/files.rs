@@ -2,12 +2,13 @@
 
 use std::env;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use serde_json::Value;
 
 use crate::differential::seed;
 use crate::readback::kubectl_takes;
+use crate::support::binary::repository;
 
 /// A file with manifests.
 pub struct File {
@@ -26,7 +27,7 @@ impl File {
 
 /// The folders that are judged together: those of this repository, and the one that `CPGEN_MANIFESTS` names.
 pub fn folders() -> Vec<Vec<PathBuf>> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = repository();
     let own = ["charts-out", "crates/kube-verdict/tests/seeds", "proof/differential/corpus/samples"];
     let mut folders = vec![own.iter().map(|folder| root.join(folder)).collect()];
     match env::var_os("CPGEN_MANIFESTS").filter(|name| !name.is_empty()) {

@@ -8,6 +8,7 @@ use serde::Deserialize;
 
 use super::files::File;
 use crate::differential::verdict::{POLICY, STORED};
+use crate::support::binary::executable;
 
 /// Rules about the text of a file, not about one of its objects.
 const TEXT: [&str; 3] = ["yaml-syntax", "yaml-size", "duplicate-key"];
@@ -80,7 +81,7 @@ impl Outcome {
 /// Returns the outcomes for every file, in the order of its objects. Files are named, because cpgen leaves out some files of a
 /// folder, such as the patches of kustomize.
 pub fn judged(minor: Minor, files: &[File]) -> HashMap<String, Vec<Outcome>> {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_cpgen"));
+    let mut command = Command::new(executable());
     command
         .args(["validate", "--verbose", "-o", "json", "--kube-version", &minor.to_string()])
         .args(files.iter().map(|file| &file.name));

@@ -14,6 +14,7 @@ use super::peak::peak;
 use super::theirs::{self, is_definition};
 use crate::differential::judge::Judge;
 use crate::kubeconform::{self, peer};
+use crate::support::binary::executable;
 
 /// The newest version for which every one of the tools has schemas.
 const MINOR: u32 = 30;
@@ -126,7 +127,7 @@ impl Tool {
 
 fn cpgen(_: &Project) -> Vec<String> {
     let minor = format!("1.{MINOR}");
-    [env!("CARGO_BIN_EXE_cpgen"), "validate", "--kube-version", &minor].map(str::to_owned).into()
+    [executable(), "validate", "--kube-version", &minor].map(str::to_owned).into()
 }
 
 /// kubeconform reads custom resources by JSON schemas in the layout of the CRDs catalog.

@@ -104,6 +104,7 @@ pub fn artefact_of(
     step.iter().for_each(|line| say(line));
     build(&unfinished, &log)?;
     fs::rename(&unfinished, &place)?;
+    crate::times::record("build", name, begin.elapsed());
     if step.is_some() {
         say(&format!("built {} in {} s", steps::title(name), begin.elapsed().as_secs()));
     }

@@ -5,9 +5,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 
+use crate::support::binary::project;
+
 /// Returns the path of a folder in `proof/real`.
 pub fn source(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("proof/real").join(name)
+    project("proof/real").join(name)
 }
 
 /// Returns the names of the files and folders in `folder`, sorted.

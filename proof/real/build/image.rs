@@ -14,6 +14,7 @@ use super::files::{files_in, source};
 use super::line::Line;
 use super::{Minor, classes, debian, kubernetes, layers};
 use crate::real::Scope;
+use crate::support::binary::executable;
 
 /// One image in an archive.
 struct Image {
@@ -80,7 +81,7 @@ pub fn pause(name: &str) -> Result<PathBuf> {
 /// Writes an image like the target `runner` of the release's Containerfile to `place`, and returns its archive. It has the cpgen
 /// under test, so it is not cached.
 pub fn runner(name: &str, place: &Path) -> Result<PathBuf> {
-    let (layer, log, cpgen) = (place.join("layer"), place.join("log"), env!("CARGO_BIN_EXE_cpgen"));
+    let (layer, log, cpgen) = (place.join("layer"), place.join("log"), executable());
     let bin = layer.join("tree/usr/local/bin");
     fs::create_dir_all(&bin)?;
     fs::write(&log, "")?;
@@ -109,7 +110,7 @@ fn names(line: Line) -> Result<Vec<String>> {
     for entry in fs::read_dir(source("../../values"))? {
         let file = entry?.path();
         if file.extension().is_some_and(|extension| extension == "yaml") {
-            let mut cpgen = Command::new(env!("CARGO_BIN_EXE_cpgen"));
+            let mut cpgen = Command::new(executable());
             let printed = output(cpgen.args(["show", "images", "-f"]).arg(file))?;
             all.extend(printed.lines().map(str::to_string));
         }

@@ -79,6 +79,13 @@ pub fn containerd() -> Result<PathBuf> {
     go::build("containerd")
 }
 
+/// Downloads what the images of a line consist of: Debian, Java and Kafka.
+pub fn download(line: Line) -> Result<()> {
+    debian::base()?;
+    debian::java(line)?;
+    kafka::jars(line).map(drop)
+}
+
 /// Returns an archive for `ctr -n k8s.io images import` with all images of a line, under their real names.
 pub fn image(line: Line) -> Result<PathBuf> {
     image::platform(line)

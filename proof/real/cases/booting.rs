@@ -38,7 +38,7 @@ pub fn zookeeper(stand: &Stand) -> Platform {
 /// Confluent Platform 8 with KRaft: three controllers, three brokers. Only the long run has the images of Control Center.
 pub fn kraft(stand: &Stand) -> Platform {
     let control_center =
-        format!("controlCenter.enabled={}", Scope::from_environment().is_ok_and(|scope| scope != Scope::Core));
+        format!("controlCenter.enabled={}", Scope::from_environment().is_ok_and(|scope| scope != Scope::Gate));
     of("kraft", "kraft", stand, &["-f", &project("proof/real/kraft.yaml"), "--set", &control_center])
 }
 

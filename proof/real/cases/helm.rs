@@ -17,8 +17,12 @@ use crate::real::cluster::Cluster;
 use crate::real::cluster::process::{at_once, pipe};
 use crate::real::platform::{Platform, project};
 use crate::real::stand::Stand;
+use crate::support::binary::executable;
 use crate::support::chart::{CHANGES, EVERYTHING};
 use crate::support::platform::profiles;
+
+/// From this duration on, a call of Helm prints how long it took.
+const SLOW_SECONDS: u64 = 20;
 
 pub const CASES: &[Case] = &[
     Case { name: "helm::presets", shape: Shape::ControlPlane, when: When::Newest, run: presets },
@@ -48,7 +52,7 @@ impl Release<'_> {
 
     /// Writes the chart, and returns the size that cpgen expects of the release.
     pub fn render(&self, platform: &Platform) -> Result<usize> {
-        let mut cpgen = Command::new(env!("CARGO_BIN_EXE_cpgen"));
+        let mut cpgen = Command::new(executable());
         let said =
             pipe(cpgen.args(["render", "--chart", "chart"]).args(platform.arguments()).current_dir(&self.folder), "")?;
         let size = said.errors.split_once("a release takes about ").and_then(|(_, rest)| rest.split(' ').next());
@@ -60,7 +64,7 @@ impl Release<'_> {
         let begin = Instant::now();
         let mut helm = self.cluster.command(&crate::helm::program()?.to_string_lossy())?;
         let said = pipe(helm.args(arguments.split(' ')).args(["-n", &self.namespace]).current_dir(&self.folder), "")?;
-        if begin.elapsed().as_secs() >= crate::SLOW_SECONDS {
+        if begin.elapsed().as_secs() >= SLOW_SECONDS {
             eprintln!("helm {arguments} took {} s", begin.elapsed().as_secs());
         }
         let is_expected = said.code == code && texts.iter().all(|text| said.errors.contains(text));

@@ -56,11 +56,11 @@ use crate::long::{self, Attempt};
 use crate::real::Scope;
 use crate::real::build::{self, Line, Minor};
 use crate::real::cluster::Cluster;
-use crate::real::cluster::process::tail;
+use crate::real::cluster::process::{at_once, tail};
 use crate::real::platform::remove_namespaces;
 use crate::real::sandbox::Part;
 use crate::real::stand::Stand;
-use crate::real::table;
+use crate::real::{lanes, table};
 
 /// A test on a real Kubernetes.
 pub struct Case {
@@ -83,13 +83,6 @@ pub enum Shape {
     Simulated,
     /// Five real nodes in three zones, with the platform that the case shares with others.
     Real(Shared),
-}
-
-impl Shape {
-    /// The sandbox in which the case runs.
-    pub fn part(self) -> Part {
-        if matches!(self, Shape::Real(_)) { Part::RealNodes } else { Part::Beside }
-    }
 }
 
 /// The platform that several cases share on real nodes, in the order in which they run.
@@ -117,16 +110,16 @@ pub enum When {
 }
 
 impl When {
-    /// `--include-ignored` adds the long cases to a core run, on the newest version only.
+    /// `--include-ignored` adds the long cases to those of the gate, on the newest version only.
     fn minors(self, scope: Scope, arguments: &Arguments) -> &'static [Minor] {
         match (scope, self) {
             (_, When::WithServers) if std::env::var_os(confluent::FILES).is_some() => &[Minor::Newest],
             (_, When::WithServers) => &[],
-            (Scope::Core, _) if arguments.include_ignored => &[Minor::Newest],
+            (Scope::Gate, _) if arguments.include_ignored => &[Minor::Newest],
             (Scope::Existing, _) => &[Minor::Newest],
             (Scope::All, When::Newest | When::Long) => &[Minor::Newest, Minor::Oldest],
-            (Scope::Core, When::Newest) | (Scope::All, When::LongNewest) => &[Minor::Newest],
-            (Scope::Core, When::Long | When::LongNewest) => &[],
+            (Scope::Gate, When::Newest) | (Scope::All, When::LongNewest) => &[Minor::Newest],
+            (Scope::Gate, When::Long | When::LongNewest) => &[],
         }
     }
 }
@@ -196,10 +189,11 @@ pub fn chosen(scope: Scope, arguments: &Arguments) -> Vec<(&'static Case, Minor)
     let mut all = in_scope(scope, arguments);
     all.retain(|(case, minor)| long::Part::admits(&title(case, *minor)));
     all.retain(|(case, minor)| is_wanted(&title(case, *minor), arguments));
-    all.retain(|(case, _)| Part::of_process().is_none_or(|part| part == case.shape.part()));
     // Cases that share a cluster run in a row, otherwise in the order of the list.
     all.sort_by_key(|(case, minor)| (*minor == Minor::Oldest, case.shape));
-    all
+    let Some(sandbox) = Part::of_process() else { return all };
+    let parts = lanes::assign(&all, lanes::is_side_by_side());
+    all.into_iter().zip(parts).filter(|(_, part)| *part == sandbox).map(|(case, _)| case).collect()
 }
 
 /// The cases that run the Prometheus Operator.
@@ -217,6 +211,38 @@ const WITH_IMAGES: [(&str, Line); 6] = [
 
 /// Builds everything that these cases need, so that nothing is built while a case runs.
 pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
+    at_once(&[download, prepare_programs], |prepare| prepare(chosen))?;
+    // This starts brokers, which could time out beside the compiler.
+    if has_real_nodes(chosen) {
+        build::store()?;
+    }
+    for line in further_lines(chosen) {
+        build::image(line)?;
+    }
+    Ok(())
+}
+
+fn has_real_nodes(chosen: &[(&Case, Minor)]) -> bool {
+    chosen.iter().any(|(case, _)| matches!(case.shape, Shape::Real(_)))
+}
+
+fn further_lines(chosen: &[(&Case, Minor)]) -> impl Iterator<Item = Line> {
+    let is_chosen = |start: &str| chosen.iter().any(|(case, _)| case.name.starts_with(start));
+    WITH_IMAGES.into_iter().filter(move |(start, _)| is_chosen(start)).map(|(_, line)| line)
+}
+
+/// Has all calls of Maven, whose local repository takes one writer at a time.
+fn download(chosen: &[(&Case, Minor)]) -> Result<()> {
+    if has_real_nodes(chosen) {
+        [Line::V7, Line::V8].into_iter().chain(further_lines(chosen)).try_for_each(build::download)?;
+    }
+    if chosen.iter().any(|(case, _)| case.name.starts_with("tiering::")) {
+        tiering::STORAGE.download()?;
+    }
+    Ok(())
+}
+
+fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
     let needs: BTreeSet<(Minor, Shape)> = chosen.iter().map(|(case, minor)| (*minor, case.shape)).collect();
     for (minor, shape) in needs {
         build::kubernetes(minor)?;
@@ -232,7 +258,6 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
             }
             Shape::Real(_) => {
                 build::coredns()?;
-                build::store()?;
             }
         }
     }
@@ -240,10 +265,6 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
         build::go::build("prometheus-operator")?;
         build::go::source_of("prometheus-operator")?;
         build::go::build("prometheus")?;
-    }
-    for (_, line) in WITH_IMAGES.iter().filter(|(start, _)| chosen.iter().any(|(case, _)| case.name.starts_with(start)))
-    {
-        build::image(*line)?;
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("applications::")) {
         build::conda::kcat()?;
@@ -260,9 +281,6 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     {
         build::go::build("add-ons")?;
         build::go::source_of("add-ons")?;
-    }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("tiering::")) {
-        tiering::STORAGE.download()?;
     }
     if chosen.iter().any(|(case, _)| case.name.starts_with("helm::") || case.name.starts_with("removing::")) {
         crate::helm::program()?;

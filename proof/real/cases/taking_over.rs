@@ -13,6 +13,7 @@ use crate::real::cluster::api::has;
 use crate::real::cluster::process::{run, wait};
 use crate::real::platform::{Platform, make_namespace, project};
 use crate::real::stand::Stand;
+use crate::support::binary::executable;
 
 /// The namespace in `proof/real/release`.
 const NAMESPACE: &str = "kafka";
@@ -23,7 +24,7 @@ pub fn take_over(stand: &mut Stand, more: &[&str]) -> Result<(Platform, String)>
     let (values, old) = (project("proof/real/release/values.yaml"), project("proof/real/release/manifest.yaml"));
     let new = stand.cluster.folder().join("new.yaml");
     let import = ["import", "cp-helm-charts", &values, "--release", "rel", "-n", NAMESPACE];
-    fs::write(&new, run(Command::new(env!("CARGO_BIN_EXE_cpgen")).args(import))?)?;
+    fs::write(&new, run(Command::new(executable()).args(import))?)?;
     let fast = "zookeeper.minReadySeconds=3,kafka.minReadySeconds=3,kraft.minReadySeconds=3";
     // The chart's brokers do not report their replicas. By default, cpgen's brokers wait five minutes for that.
     let impatient = "kafka.rollGate.giveUpAfterSeconds=20";

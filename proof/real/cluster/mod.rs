@@ -24,6 +24,7 @@ use serde_json::{Value, json};
 
 use crate::real::build::{self, Minor};
 use crate::real::sandbox;
+use crate::support::binary::executable;
 
 /// Names an optimized `cpgen` for the cases that measure it.
 const BINARY: &str = "CPGEN_BINARY";
@@ -128,7 +129,7 @@ impl Cluster {
 
     /// Returns a program that finds `cpgen` and this cluster's `kubectl`.
     pub fn command(&self, program: &str) -> Result<Command> {
-        let cpgen = std::fs::canonicalize(std::env::var_os(BINARY).unwrap_or(env!("CARGO_BIN_EXE_cpgen").into()))?;
+        let cpgen = std::path::absolute(std::env::var_os(BINARY).unwrap_or(executable().into()))?;
         let cpgen = cpgen.parent().context("cpgen lies in a folder")?;
         let mut command = Command::new(program);
         let mut path = format!("{}:{}", cpgen.display(), std::env::var("PATH").unwrap_or_default());

@@ -9,6 +9,7 @@ use tempfile::TempDir;
 use crate::real::cluster::Cluster;
 use crate::real::cluster::process::{Process, run};
 use crate::real::platform::Platform;
+use crate::support::binary::executable;
 
 pub struct Repository {
     folder: TempDir,
@@ -37,7 +38,7 @@ impl Repository {
 
     /// Renders a platform into the folder `prod`, and commits all files.
     pub fn commit(&self, subject: &str, platform: &Platform) -> Result<()> {
-        let mut render = Command::new(env!("CARGO_BIN_EXE_cpgen"));
+        let mut render = Command::new(executable());
         render.args(["render", "--output-dir", "prod", "--prune", "--kustomization"]).args(platform.arguments());
         run(render.current_dir(self.folder()))?;
         self.git(&["add", "--all"])?;
