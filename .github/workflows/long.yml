@@ -1,29 +1,44 @@
-# The long run, with one job for each of its parts.
+# The long run, with one build and one job for each part. The schedule runs all parts.
 name: long
 on:
   schedule: [{ cron: "17 2 * * 1,4" }]
   workflow_dispatch:
+    inputs:
+      only-core: { description: Run only the core, type: boolean, default: true }
 permissions: { contents: read }
 concurrency: { group: long }
+env: { CARGO_INCREMENTAL: "0" }
 
 jobs:
-  parts:
+  build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 5
+    timeout-minutes: 120
     outputs: { names: "${{ steps.list.outputs.names }}" }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       - id: list
-        run: echo "names=$(grep -o '^[a-z0-9-]*' proof/long/parts.txt | jq -cRn '[inputs]')" >>"$GITHUB_OUTPUT"
+        env: { TABLE: "${{ inputs.only-core && 'core' || 'parts' }}" }
+        run: echo "names=$(grep -o '^[a-z0-9-]*' "proof/long/$TABLE.txt" | jq -cRn '[inputs]')" >>"$GITHUB_OUTPUT"
+      - name: Install micromamba
+        run: |
+          conda create --yes --prefix "$RUNNER_TEMP/micromamba" --override-channels --channel conda-forge micromamba
+          sudo ln -s "$RUNNER_TEMP/micromamba/bin/micromamba" /usr/local/bin/
+      - id: builds
+        uses: ./.github/actions/builds
+        with: { do: restore, name: long, commit: "${{ github.sha }}" }
+      - run: sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/long build
+      - if: steps.builds.outputs.is-current != 'true'
+        uses: ./.github/actions/builds
+        with: { do: save, name: long, commit: "${{ github.sha }}" }
 
   part:
-    needs: parts
+    needs: build
     strategy:
       fail-fast: false
-      matrix: { name: "${{ fromJSON(needs.parts.outputs.names) }}" }
+      matrix: { name: "${{ fromJSON(needs.build.outputs.names) }}" }
     runs-on: ubuntu-24.04
-    # A part first builds cpgen and Kubernetes.
+    # If the cache was evicted, a part first builds cpgen and Kubernetes.
     timeout-minutes: 120
     env: { PART: "${{ matrix.name }}", CPGEN_REAL_LOGS: "1" }
     steps:
@@ -34,5 +49,7 @@ jobs:
         run: |
           conda create --yes --prefix "$RUNNER_TEMP/micromamba" --override-channels --channel conda-forge micromamba
           sudo ln -s "$RUNNER_TEMP/micromamba/bin/micromamba" /usr/local/bin/
+      - uses: ./.github/actions/builds
+        with: { do: restore, name: long, commit: "${{ github.sha }}" }
       # The tests start a Kubernetes cluster, which needs root.
       - run: sudo --preserve-env env "PATH=$PATH" "HOME=$HOME" .ci/long "$PART"

@@ -1,4 +1,5 @@
 # Publishes a release for a tag such as v0.1.0. The version in Cargo.toml and a section in CHANGELOG.md must exist.
+# It uses no cache, so that no other run can influence what it publishes.
 name: release
 on:
   push: { tags: ["v*"] }
@@ -22,7 +23,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       - run: .ci/release/notes "$GITHUB_REF_NAME"
-      - run: cargo build --profile dist --locked --config .cargo/static.toml --target "$TARGET"
+      - run: cargo build --bin cpgen --profile dist --locked --config .cargo/static.toml --target "$TARGET"
       - run: .ci/release/compare target/"$TARGET"/dist/cpgen
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
