@@ -26,7 +26,8 @@ fn the_steps_of_the_page_are_enough() {
         "tests",
         "values",
     ] {
-        let done = Command::new("cp").arg("-R").arg(project(part)).arg(&copy).status().expect("cp runs");
+        // With newer times, cargo would build the shared build script again, and then the cpgen under test.
+        let done = Command::new("cp").arg("-Rp").arg(project(part)).arg(&copy).status().expect("cp runs");
         assert!(done.success(), "{part}");
     }
     // Settings, meaning and templates.
