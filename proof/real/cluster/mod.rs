@@ -129,7 +129,7 @@ impl Cluster {
 
     /// Returns a program that finds `cpgen` and this cluster's `kubectl`.
     pub fn command(&self, program: &str) -> Result<Command> {
-        let cpgen = std::path::absolute(std::env::var_os(BINARY).unwrap_or(executable().into()))?;
+        let cpgen = std::env::var_os(BINARY).map_or(Ok(executable().into()), fs::canonicalize)?;
         let cpgen = cpgen.parent().context("cpgen lies in a folder")?;
         let mut command = Command::new(program);
         let mut path = format!("{}:{}", cpgen.display(), std::env::var("PATH").unwrap_or_default());
