@@ -5,7 +5,7 @@ use std::process::{Command, Output};
 
 use serde_json::Value;
 
-use crate::support::binary::repository;
+use crate::support::binary::project;
 
 /// Builds a program of this repository's folder `module` and returns its path.
 pub fn program(name: &str, module: &str, package: &str) -> PathBuf {
@@ -15,7 +15,7 @@ pub fn program(name: &str, module: &str, package: &str) -> PathBuf {
 /// Builds a program with more arguments of `go build`.
 pub fn program_with(name: &str, module: &str, package: &str, arguments: &[&str]) -> PathBuf {
     let program = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    let module = repository().join(module);
+    let module = project(module);
     let mut command = Command::new("go");
     command.arg("build").args(arguments).arg("-o").arg(&program).arg(package).current_dir(module);
     let build = output(&mut command);

@@ -14,7 +14,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use crate::readback::decoded;
-use crate::support::binary::{executable, repository};
+use crate::support::binary::{executable, project, repository};
 
 trials![
     every_flag_and_every_defect_has_a_test;
@@ -32,7 +32,7 @@ fn goldens() -> Vec<Value> {
     let mut files: Vec<&str> = list.lines().collect();
     files.sort_unstable();
     let read = |file: &&str| {
-        let text = fs::read_to_string(repository().join(file)).unwrap();
+        let text = fs::read_to_string(project(file)).unwrap();
         serde_yaml::from_str::<Value>(&text).expect("a golden is YAML")
     };
     files.iter().map(read).collect()

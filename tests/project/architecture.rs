@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use cpgen::model::Values;
 use cpgen::model::component::COMPONENTS;
 
-use crate::support::binary::repository;
+use crate::support::binary::project;
 
 /// Each top-level module of a package, and the other modules that it may import.
 type Table = &'static [(&'static str, &'static [&'static str])];
@@ -144,7 +144,7 @@ fn all_sources() -> Vec<File> {
 }
 
 fn sources_of(folder: &str) -> Vec<File> {
-    let folder = repository().join(folder);
+    let folder = project(folder);
     let mut paths = Vec::new();
     walk(&folder, &mut paths);
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "rs"));
@@ -270,7 +270,7 @@ fn crossings(folder: &str, names: &BTreeSet<String>) -> Vec<String> {
 
 /// Returns the names of the modules in a folder of `src/`, without `mod`.
 fn modules(folder: &str) -> BTreeSet<String> {
-    let entries = fs::read_dir(repository().join("src").join(folder)).unwrap().map(|entry| entry.unwrap().path());
+    let entries = fs::read_dir(project("src").join(folder)).unwrap().map(|entry| entry.unwrap().path());
     let names = entries.map(|path| path.file_stem().unwrap().to_str().unwrap().to_string());
     names.filter(|name| name != "mod").collect()
 }
@@ -296,7 +296,7 @@ fn components_are_the_folders_on_disk() {
     let mut modelled: BTreeSet<String> = modules("model/component").iter().map(|name| name.replace('_', "-")).collect();
     modelled.remove("derived");
     assert_eq!(listed, modelled, "COMPONENTS and src/model/component/");
-    let mut drawn: BTreeSet<String> = fs::read_dir(repository().join("templates"))
+    let mut drawn: BTreeSet<String> = fs::read_dir(project("templates"))
         .unwrap()
         .map(|entry| entry.unwrap().file_name().to_str().unwrap().to_string())
         .collect();

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use crate::support::binary::repository;
+use crate::support::binary::project;
 use crate::support::platform::{cpgen, profiles};
 
 const HOW: &str = "run `CPGEN_BLESS=1 cargo test golden` and look at `git diff` before you commit";
@@ -22,20 +22,19 @@ fn bless() {
             return;
         }
         for (file, what) in GENERATED {
-            fs::write(repository().join(file), shown(what)).unwrap();
+            fs::write(project(file), shown(what)).unwrap();
         }
         for profile in profiles() {
-            render(&profile, &repository().join("charts-out").join(profile.as_str()));
+            render(&profile, &project("charts-out").join(profile.as_str()));
         }
         for stale in golden_folders().into_iter().filter(|name| !profiles().contains(name)) {
-            fs::remove_dir_all(repository().join("charts-out").join(stale)).unwrap();
+            fs::remove_dir_all(project("charts-out").join(stale)).unwrap();
         }
     });
 }
 
 fn golden_folders() -> Vec<String> {
-    let entries =
-        fs::read_dir(repository().join("charts-out")).unwrap_or_else(|error| panic!("charts-out/: {error}; {HOW}"));
+    let entries = fs::read_dir(project("charts-out")).unwrap_or_else(|error| panic!("charts-out/: {error}; {HOW}"));
     let mut names: Vec<String> =
         entries.map(|entry| entry.unwrap().file_name().to_str().unwrap().to_string()).collect();
     names.sort();
@@ -92,7 +91,7 @@ fn charts_out_is_what_every_profile_renders_to() {
             fs::remove_dir_all(&fresh).unwrap();
         }
         render(&profile, &fresh);
-        let (golden, rendered) = (tree(&repository().join("charts-out").join(&profile)), tree(&fresh));
+        let (golden, rendered) = (tree(&project("charts-out").join(&profile)), tree(&fresh));
         assert!(rendered.len() > 10, "{profile} renders {} files only", rendered.len());
         for (path, text) in &rendered {
             let name = format!("charts-out/{profile}/{}", path.display());
@@ -112,7 +111,7 @@ fn charts_out_is_what_every_profile_renders_to() {
 fn generated_files_are_what_show_prints() {
     bless();
     for (path, what) in GENERATED {
-        let file = fs::read_to_string(repository().join(path)).unwrap_or_default();
+        let file = fs::read_to_string(project(path)).unwrap_or_default();
         let printed = shown(what);
         assert!(file == printed, "{path} is stale, {}; {HOW}", difference(&file, &printed));
     }
