@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "41d07d8a66b92cfcf9c72f8858ffe188"
+        cpgen.dev/config-checksum: "76aef17f54754ddd57eaf9cedbae8df8"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -103,7 +103,7 @@ spec:
             - test
             - "-e"
             - /tmp/ready
-          periodSeconds: 5
+          periodSeconds: 2
           timeoutSeconds: 5
           failureThreshold: 1
         resources:

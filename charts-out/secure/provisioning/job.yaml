@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-5abc2411c4
+  name: orders-provisioning-cb45ee122d
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: ad26cbaca2819a43a06b28e32cb7638f
+        cpgen.dev/config-checksum: "912d92a788132806554b7ed87990b104"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

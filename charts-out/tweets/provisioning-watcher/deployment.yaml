@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: cca4dc0c9eb08c7a2ac2b6eea4b1734d
+        cpgen.dev/config-checksum: "50a4386f85c92cd31f6eb050d3955f41"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
@@ -81,7 +81,7 @@ spec:
             - test
             - "-e"
             - /tmp/ready
-          periodSeconds: 5
+          periodSeconds: 2
           timeoutSeconds: 5
           failureThreshold: 1
         resources:

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-57935c9896
+  name: tweets-provisioning-a4aab220c0
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: a64b08e88d7bbeab31cd704fb44891ae
+        cpgen.dev/config-checksum: "896ecc75a7bc19fd698979f414b19779"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -24,7 +24,7 @@ const DERIVED: &[(&str, &str)] = &[("bootstrap.servers", "kafka or external.kafk
 const WAIT_SECONDS: u32 = 600;
 /// Seconds after which a run that was killed loses the lock.
 const LEASE_SECONDS: u32 = 30;
-/// Seconds for which the watcher leaves new values to their Jobs.
+/// The most seconds that a new watcher waits for the Jobs of its values. A revert starts no Job.
 const HEAD_START_SECONDS: u32 = 20;
 
 /// The folder with the Secrets that the state names.

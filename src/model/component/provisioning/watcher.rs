@@ -98,7 +98,7 @@ fn instance(context: &Context, kafka: &Kafka, name: &str, jobs: &[Job], stores: 
     let mut instance = Instance::new(context, &plan);
     instance.service_account = jobs[0].instance.service_account.clone();
     instance.readiness_probe = json!({
-        "exec": { "command": ["test", "-e", READY] }, "periodSeconds": 5, "timeoutSeconds": 5, "failureThreshold": 1,
+        "exec": { "command": ["test", "-e", READY] }, "periodSeconds": 2, "timeoutSeconds": 5, "failureThreshold": 1,
     });
     add_program(&mut instance, program_name(context), false);
     let mut config = program_files(&plan, kafka, &mut instance);

@@ -3,6 +3,7 @@ package dev.cpgen.provision;
 import dev.cpgen.common.Refusal;
 import dev.cpgen.common.Trouble;
 import dev.cpgen.provision.journal.Aborted;
+import dev.cpgen.provision.journal.Applied;
 import dev.cpgen.provision.journal.Journal;
 import dev.cpgen.provision.journal.KafkaLog;
 import dev.cpgen.provision.journal.Log;
@@ -14,6 +15,8 @@ import dev.cpgen.provision.state.Settings;
 import dev.cpgen.provision.state.Snapshot;
 import dev.cpgen.provision.state.State;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
@@ -26,6 +29,8 @@ import org.apache.kafka.common.errors.AuthenticationException;
 /** A connection to Kafka and to the record, in which runs take turns with those of other pods. */
 final class Session implements AutoCloseable {
     private static final long QUEUE_MILLIS = 200;
+    /** The section of the record that has, for each team, the checksum of the values whose run has ended last. */
+    private static final String ENDED_RUNS = "ended-runs";
 
     private final Admin admin;
     private final Properties client;
@@ -102,12 +107,36 @@ final class Session implements AutoCloseable {
         try {
             return locked(() -> {
                 backoff.postpone(System.nanoTime() - queued);
-                return run.round(snapshot, backoff.isLate());
+                boolean hasEnded = run.round(snapshot, backoff.isLate());
+                if (hasEnded && !mode.isReadOnly()) recordEnd(snapshot.state);
+                return hasEnded;
             });
         } catch (Aborted aborted) {
             backoff.waitsFor(aborted.getMessage());
             return false;
         }
+    }
+
+    private void recordEnd(State state) {
+        Applied entry = new Applied();
+        entry.checksum = state.state;
+        journal.write(ENDED_RUNS, Map.of(state.settings.team, entry));
+    }
+
+    /** Waits until a run has ended for each of these values. Returns false if that takes longer than `longest`. */
+    boolean awaitRuns(Collection<Snapshot> snapshots, Duration longest) throws InterruptedException {
+        long deadline = System.nanoTime() + longest.toNanos();
+        while (true) {
+            journal.refresh();
+            if (snapshots.stream().allMatch(snapshot -> snapshot.isRetired() || hasEnded(snapshot.state))) return true;
+            if (System.nanoTime() - deadline >= 0) return false;
+            Shutdown.sleep(QUEUE_MILLIS);
+        }
+    }
+
+    private boolean hasEnded(State state) {
+        Applied entry = journal.get(ENDED_RUNS, state.settings.team);
+        return entry != null && state.state.equals(entry.checksum);
     }
 
     /** Records which scopes the values have, so that runs with older values stop. */

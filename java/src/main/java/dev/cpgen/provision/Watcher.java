@@ -117,7 +117,9 @@ public final class Watcher {
             session.announce(any);
             // Jobs go first, so that a team finds its changes in its own log. Without a record, only their own files
             // stop older Jobs, and the watcher must come after them.
-            if (isFirst) Shutdown.sleep(1000L * (session.hasRecord() ? settings.headStartSeconds : RETRY_SECONDS));
+            Duration headStart = Duration.ofSeconds(session.hasRecord() ? settings.headStartSeconds : RETRY_SECONDS);
+            if (isFirst && !session.awaitRuns(snapshots.keySet(), headStart))
+                System.out.println("No Job is known to have applied all of these values, so the watcher applies them.");
             isFirst = false;
             boolean isComplete = true;
             Map<Run, Snapshot> runs = new LinkedHashMap<>();

@@ -8,12 +8,14 @@ import dev.cpgen.provision.journal.Log;
 import dev.cpgen.provision.run.Mode;
 import dev.cpgen.provision.run.Run;
 import dev.cpgen.provision.state.Snapshot;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
-/** A run that waits for brokers, behind another one that has the lock. */
+/** How the runs of several pods take turns. */
 final class SessionTest {
     private final FakeKafka kafka = new FakeKafka();
     private final Journal other = new Journal(kafka.log());
@@ -56,5 +58,30 @@ final class SessionTest {
         assertFalse(session.round(run, snapshot, backoff));
         assertTrue(session.round(run, snapshot, new Backoff(-1)));
         assertFalse(run.finish());
+    }
+
+    private void runToItsEnd(Snapshot snapshot, Mode mode) throws Exception {
+        Session session = new Session(kafka.admin(), new Properties(), mode, kafka.log());
+        Run run = session.start(snapshot.state, () -> true, new ArrayList<String>()::add);
+        assertTrue(session.round(run, snapshot, new Backoff(-1)));
+    }
+
+    @Test
+    void theWatcherWaitsOnlyForTheJobsOfItsValues() throws Exception {
+        List<Snapshot> before = new Values().topic("a", Map.of()).mounted(1);
+        List<Snapshot> after =
+                new Values().topic("a", Map.of()).topic("b", Map.of()).mounted(2);
+        Session watcher = new Session(kafka.admin(), new Properties(), Mode.WATCH, kafka.log());
+        assertFalse(watcher.awaitRuns(before, Duration.ZERO));
+        runToItsEnd(before.get(0), Mode.APPLY);
+        assertFalse(watcher.awaitRuns(before, Duration.ZERO), "the teams have Jobs of their own");
+        for (Snapshot scope : before) runToItsEnd(scope, Mode.APPLY);
+        assertTrue(watcher.awaitRuns(before, Duration.ZERO));
+        for (Snapshot scope : after) runToItsEnd(scope, Mode.REPORT);
+        assertFalse(watcher.awaitRuns(after, Duration.ZERO));
+        for (Snapshot scope : after) runToItsEnd(scope, Mode.APPLY);
+        assertTrue(watcher.awaitRuns(after, Duration.ZERO));
+        // The first Job does not count for a revert.
+        assertFalse(watcher.awaitRuns(before, Duration.ZERO));
     }
 }
