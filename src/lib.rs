@@ -14,6 +14,7 @@ pub mod cli;
 pub mod cluster;
 pub mod commands;
 pub mod emit;
+mod host;
 pub mod import;
 pub mod manifest;
 pub mod model;

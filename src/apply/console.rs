@@ -5,23 +5,23 @@ use std::collections::HashMap;
 use std::fmt::Display;
 use std::time::Duration;
 
-use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
+use indicatif::{ProgressBar, ProgressStyle};
 use kube_verdict::source::visible;
 
 use super::{Host, Options};
 use crate::observe::rollout::Rollout;
 use crate::plan::visible_lines;
+use crate::terminal::screen;
 
 pub struct Console<'a> {
     host: &'a dyn Host,
     options: &'a Options,
+    shows_bars: bool,
     progress: RefCell<Progress>,
 }
 
 #[derive(Default)]
 struct Progress {
-    /// `None` without a terminal.
-    screen: Option<MultiProgress>,
     bars: HashMap<String, ProgressBar>,
     /// The last line of each object, so that plain output repeats nothing.
     said: HashMap<String, String>,
@@ -29,8 +29,12 @@ struct Progress {
 
 impl<'a> Console<'a> {
     pub fn new(options: &'a Options, host: &'a dyn Host) -> Console<'a> {
-        let screen = host.has_screen().then(MultiProgress::new).filter(|screen| !screen.is_hidden());
-        Console { host, options, progress: RefCell::new(Progress { screen, ..Progress::default() }) }
+        Console {
+            host,
+            options,
+            shows_bars: host.has_screen() && screen::can_show_bars(),
+            progress: RefCell::default(),
+        }
     }
 
     /// Prints lines. The commands in them go to the cluster of this run.
@@ -40,12 +44,7 @@ impl<'a> Console<'a> {
 
     /// Prints lines as they are, except for the control characters that the cluster's text may have.
     pub fn quote(&self, text: &str) {
-        let text = visible_lines(&format!("{text}\n"));
-        let print = || self.host.print(&text);
-        match &self.progress.borrow().screen {
-            Some(screen) => screen.suspend(print),
-            None => print(),
-        }
+        self.host.print(&visible_lines(&format!("{text}\n")));
     }
 
     pub fn ask(&self, question: &str) -> bool {
@@ -56,8 +55,8 @@ impl<'a> Console<'a> {
     /// Shows how far an object is, and why a pod of it is stuck.
     pub fn show(&self, name: &str, status: &Rollout, reason: &str) {
         let mut progress = self.progress.borrow_mut();
-        let Progress { screen, bars, said } = &mut *progress;
-        let Some(screen) = screen else {
+        let Progress { bars, said } = &mut *progress;
+        if !self.shows_bars {
             let line = format!("  {name}: {}{}{reason}", status.text, if reason.is_empty() { "" } else { "\n    " });
             let is_new = said.insert(name.to_owned(), line.clone()).as_ref() != Some(&line);
             drop(progress);
@@ -65,12 +64,13 @@ impl<'a> Console<'a> {
                 self.say(line);
             }
             return;
-        };
+        }
         let bar = bars.entry(name.to_owned()).or_insert_with(|| {
             let colours = if self.options.colour { ".green" } else { "" };
             let template = format!("  {{spinner:{colours}}} {{prefix:48!}} {{bar:12{colours}}} {{msg}}");
             let style = ProgressStyle::with_template(&template).unwrap_or_else(|_| ProgressStyle::default_bar());
-            let bar = screen.add(ProgressBar::new(1).with_style(style.tick_chars("|/-\\✓")).with_prefix(visible(name)));
+            let bar =
+                screen::add_bar(ProgressBar::new(1).with_style(style.tick_chars("|/-\\✓")).with_prefix(visible(name)));
             bar.enable_steady_tick(Duration::from_millis(500));
             bar
         });
@@ -88,11 +88,11 @@ impl<'a> Console<'a> {
 
     /// Leaves the progress on the screen as it is.
     pub fn end_progress(&self) {
-        let Progress { screen, bars, said } = &mut *self.progress.borrow_mut();
+        let Progress { bars, said } = &mut *self.progress.borrow_mut();
         said.clear();
-        if let Some(screen) = screen.as_mut().filter(|_| !bars.is_empty()) {
+        if !bars.is_empty() {
             bars.drain().filter(|(_, bar)| !bar.is_finished()).for_each(|(_, bar)| bar.abandon());
-            *screen = MultiProgress::new();
+            screen::leave_bars();
             self.host.print("\n");
         }
     }

@@ -6,6 +6,7 @@
 //! | [`store`] | keeps the lock, the record and the revisions, and knows the values that run | reads and writes these |
 //! | [`decide`] | turns a [`Goal`] and a snapshot into a course, and each task of that into objections and steps | no |
 //! | [`execute`] | runs steps, and waits for their results | writes |
+//! | [`writer`] | reads back a write whose result is unknown, and repeats it | writes |
 //!
 //! [`run`] is the loop over these, and has the invariants. `apply`, `rollback`, `restart`, `uninstall` and the GitOps [`runner`]
 //! differ only in their goal. The cluster is a [`crate::cluster::Kubectl`] and the machine a [`Host`], so that the tests run whole
@@ -15,12 +16,12 @@ mod approval;
 mod console;
 pub(crate) mod decide;
 mod execute;
-mod host;
 mod look;
 mod run;
 pub(crate) mod runner;
 mod session;
 mod store;
+mod writer;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -28,14 +29,13 @@ use std::time::Duration;
 
 use kube_verdict::source::{Findings, Severity};
 
-use crate::cluster::Aim;
+use crate::cluster::{Aim, Failure};
+use crate::host::Host;
 use crate::manifest::{Manifests, Object};
 use crate::plan::format::Plan;
 use crate::plan::{Saved, Written};
 
 pub(crate) use decide::Goal;
-pub use host::Host;
-pub(crate) use host::System;
 pub(crate) use look::{KINDS, locate};
 pub(crate) use run::run;
 pub(crate) use session::Context;
@@ -125,6 +125,12 @@ impl From<Findings> for Error {
 impl From<crate::cluster::Error> for Error {
     fn from(error: crate::cluster::Error) -> Error {
         Error::Kubectl(error)
+    }
+}
+
+impl Failure for Error {
+    fn outage(&self) -> Option<&crate::cluster::Error> {
+        if let Error::Kubectl(error) = self { error.outage() } else { None }
     }
 }
 

@@ -20,6 +20,7 @@ use super::session::{Context, Session};
 use super::store::Store;
 use super::store::revisions::History;
 use super::{Error, Options, Result};
+use crate::cluster::Kubectl;
 use crate::observe::{self, history::Outcome};
 
 /// Runs a command. `name` is that of the platform, for a goal without objects.
@@ -70,8 +71,7 @@ fn with_run<T>(context: Context, platform: &str, goal: &Goal, work: impl FnOnce(
     let mut run = Run { session, goal, approval, store: Store::new(session) };
     // Not even the lock may go to the wrong cluster.
     let result = run.check(&Checks::of_cluster(goal.objects())).and_then(|()| run.approval.settle());
-    // Ctrl-C also ends the kubectl that runs, so any error can be its result.
-    result.and_then(|()| work(&mut run)).map_err(|error| session.interruption().unwrap_or(error))
+    result.and_then(|()| work(&mut run)).map_err(|error| session.with_aftermath(error))
 }
 
 struct Run<'a> {

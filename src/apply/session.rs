@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::sync::mpsc::channel;
+use std::time::Duration;
 
 use kube_verdict::schema::Minor;
 
@@ -10,10 +11,14 @@ use super::console::Console;
 use super::look::Connection;
 use super::store::lease::Lease;
 use super::store::parts::Parts;
+use super::writer::Writer;
 use super::{Error, Host, Options, Result};
-use crate::cluster::Kubectl;
+use crate::cluster::{Kubectl, Patience, Retrying};
 use crate::manifest::Object;
 use crate::plan::Request;
+
+/// A look that has waited so long for the API server no longer shows one moment.
+const STALE: Duration = Duration::from_secs(5);
 
 /// What the command line has set up.
 #[derive(Clone, Copy)]
@@ -21,7 +26,7 @@ pub(crate) struct Context<'a> {
     pub options: &'a Options,
     /// What rendering needs beside values.
     pub rendering: &'a Request<'a>,
-    pub kubectl: &'a dyn Kubectl,
+    pub kubectl: &'a Retrying<'a>,
     pub host: &'a dyn Host,
 }
 
@@ -34,8 +39,17 @@ pub struct Session<'a> {
     pub parts: Parts<'a>,
     /// `None` in a dry run.
     lease: Option<Lease<'a>>,
-    /// What the user reads after Ctrl-C. `None` while the run has changed nothing.
-    after_interrupt: RefCell<Option<String>>,
+    kubectl: &'a Retrying<'a>,
+    /// `None` while the run has changed nothing.
+    aftermath: RefCell<Option<Aftermath>>,
+}
+
+/// What the user has to know if the run ends now.
+struct Aftermath {
+    /// What goes on in the cluster, or is half done.
+    state: String,
+    /// What the same command does then.
+    next_run: &'static str,
 }
 
 impl<'a> Session<'a> {
@@ -57,7 +71,21 @@ impl<'a> Session<'a> {
             platform: platform.to_owned(),
             minor: minor.unwrap_or_else(Minor::oldest),
         };
-        Ok(Session { options, rendering, host, cluster, console, parts, lease, after_interrupt: RefCell::default() })
+        Ok(Session { options, rendering, host, cluster, console, parts, lease, kubectl, aftermath: RefCell::default() })
+    }
+
+    pub fn writer(&self) -> Writer<'_> {
+        Writer { kubectl: self.kubectl, namespace: &self.cluster.namespace, lease: self.lease.as_ref() }
+    }
+
+    pub fn patience(&self) -> &Patience<'_> {
+        &self.kubectl.patience
+    }
+
+    /// Returns a function that says whether an outage has delayed what has been read since this call.
+    pub fn begin_look(&self) -> impl Fn() -> bool {
+        let lost_before = self.patience().lost_time();
+        move || self.patience().lost_time() - lost_before >= STALE
     }
 
     /// Does `work` under the lock, which is released however that ends.
@@ -85,14 +113,28 @@ impl<'a> Session<'a> {
     }
 
     /// Notes what goes on in the cluster if the run ends now, and what the same command does then.
-    pub fn if_interrupted(&self, state: &str, next_run: &str) {
-        self.after_interrupt.replace(Some(format!("{state}. The lock is free, and the same command {next_run}")));
+    pub fn if_interrupted(&self, state: &str, next_run: &'static str) {
+        self.aftermath.replace(Some(Aftermath { state: state.to_owned(), next_run }));
     }
 
     /// Returns the error for Ctrl-C, if the user has pressed it.
-    pub fn interruption(&self) -> Option<Error> {
-        let text = || self.after_interrupt.borrow().clone().unwrap_or("this run has changed nothing".to_owned());
+    fn interruption(&self) -> Option<Error> {
+        let text = || match &*self.aftermath.borrow() {
+            Some(Aftermath { state, next_run }) => {
+                format!("{state}. The lock is free, and the same command {next_run}")
+            }
+            None => "this run has changed nothing".to_owned(),
+        };
         self.host.is_interrupted().then(|| Error::Interrupted(text()))
+    }
+
+    /// Returns the error with which the run ends. After a failed call, it says what is half done.
+    pub fn with_aftermath(&self, mut error: Error) -> Error {
+        if let (Error::Kubectl(call), Some(Aftermath { state, .. })) = (&mut error, &*self.aftermath.borrow()) {
+            call.message = format!("the run has stopped midway: {state}. The cause: {call}");
+        }
+        // Ctrl-C also ends the call that runs, so any error can be its result.
+        self.interruption().unwrap_or(error)
     }
 }
 

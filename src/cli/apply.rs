@@ -65,7 +65,7 @@ pub struct Apply {
     #[arg(long, hide = true, value_name = "ID", requires = "runner")]
     #[doc(hidden)]
     pub runner_id: Option<String>,
-    /// Print each call of kubectl.
+    /// Print each call of kubectl, and each request through its proxy.
     #[arg(short, long, help_heading = "Cluster")]
     pub verbose: bool,
 }

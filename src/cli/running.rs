@@ -19,7 +19,7 @@ pub struct Connection {
     /// The kubeconfig of kubectl.
     #[arg(long, value_name = "FILE")]
     pub kubeconfig: Option<PathBuf>,
-    /// Print each call of kubectl.
+    /// Print each call of kubectl, and each request through its proxy.
     #[arg(short, long)]
     pub verbose: bool,
 }

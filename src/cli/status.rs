@@ -37,7 +37,7 @@ pub struct Status {
     /// The kubeconfig of kubectl.
     #[arg(long, value_name = "FILE", help_heading = "Cluster")]
     pub kubeconfig: Option<PathBuf>,
-    /// Print each call of kubectl.
+    /// Print each call of kubectl, and each request through its proxy.
     #[arg(short, long, help_heading = "Cluster")]
     pub verbose: bool,
 }

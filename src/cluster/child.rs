@@ -6,8 +6,20 @@ use std::sync::mpsc::{Receiver, channel};
 use std::thread;
 use std::time::Duration;
 
-/// How long standard error may stay open after the end. A credential plugin can leave a process that holds it.
-const STDERR_GRACE: Duration = Duration::from_secs(5);
+use super::notices::Stderr;
+
+/// How long standard error may stay open after a failure, and after a success.
+const ERROR_GRACE: Duration = Duration::from_secs(5);
+const WARNING_GRACE: Duration = Duration::from_millis(200);
+
+/// How a process is run.
+#[derive(Clone, Copy)]
+pub(super) struct Call<'a> {
+    /// `None` leaves cpgen's own standard input to it.
+    pub input: Option<&'a str>,
+    pub limit: Duration,
+    pub shows_prompts: bool,
+}
 
 /// What a process has printed.
 pub(super) struct Finished {
@@ -16,20 +28,20 @@ pub(super) struct Finished {
     pub stderr: String,
 }
 
-/// Runs `command` to its end, or kills it after `limit`. Each pipe has a thread, so that none blocks and nothing polls.
-pub(super) fn run(mut command: Command, input: String, limit: Duration) -> io::Result<Finished> {
-    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
-    if let Some(mut stdin) = child.stdin.take().filter(|_| !input.is_empty()) {
+/// Runs `command` to its end, or kills it at the limit. Each pipe has a thread, so that none blocks and nothing polls.
+pub(super) fn run(mut command: Command, call: Call) -> io::Result<Finished> {
+    let stdin = if call.input.is_some() { Stdio::piped() } else { Stdio::inherit() };
+    let mut child = command.stdin(stdin).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
+    if let Some((mut stdin, input)) = child.stdin.take().zip(call.input.map(str::to_owned)) {
         // A process that ends without reading says why on standard error.
         thread::spawn(move || stdin.write_all(input.as_bytes()));
     }
-    let (stdout, stderr) = (read_all(child.stdout.take()), read_all(child.stderr.take()));
-    let Ok(stdout) = stdout.recv_timeout(limit) else {
+    let (stdout, stderr) = (read_all(child.stdout.take()), Stderr::follow(child.stderr.take(), call.shows_prompts));
+    let Ok(stdout) = stdout.recv_timeout(call.limit) else {
         return child.kill().and(child.wait()).and(Err(io::ErrorKind::TimedOut.into()));
     };
     let is_success = child.wait()?.success();
-    let stderr = if is_success { String::new() } else { stderr.recv_timeout(STDERR_GRACE).unwrap_or_default() };
-    Ok(Finished { is_success, stdout, stderr })
+    Ok(Finished { is_success, stdout, stderr: stderr.text(if is_success { WARNING_GRACE } else { ERROR_GRACE }) })
 }
 
 fn read_all(pipe: Option<impl Read + Send + 'static>) -> Receiver<String> {

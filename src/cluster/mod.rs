@@ -1,32 +1,68 @@
-//! The only way to a cluster: the trait [`Kubectl`], and [`Process`], which runs the user's kubectl.
+//! The only way to a cluster: the trait [`Kubectl`].
 //!
-//! cpgen has no Kubernetes client of its own, so that every kubeconfig, credential plugin and proxy works as it does for kubectl.
+//! | implementation | does |
+//! |---|---|
+//! | [`Process`] | starts the user's kubectl for each call |
+//! | `proxy` | sends most calls through one `kubectl proxy`, and leaves the others to `Process` |
+//! | `Retrying` | repeats the reads of any other implementation during an outage |
+//!
+//! cpgen has no Kubernetes client of its own, so that every kubeconfig, credential plugin and wrapper works as it does for kubectl.
 //! The module is public only for the tests, which implement the trait with a cluster in memory. It is not a stable API.
 
 mod aim;
 mod batches;
 mod child;
 mod error;
+mod notices;
 mod parallel;
+mod paths;
+mod patience;
 mod process;
+#[cfg(unix)]
+mod proxy;
 mod request;
+mod retrying;
+mod target;
 mod tunnel;
 mod watch;
+
+/// Without Unix sockets there is no proxy, because every user of the machine could use one on a TCP port.
+#[cfg(not(unix))]
+mod proxy {
+    pub(crate) fn connect(process: super::Process, _: &crate::host::System) -> Box<dyn super::Kubectl> {
+        Box::new(process)
+    }
+
+    pub(crate) fn run_if_keeper() -> Option<std::process::ExitCode> {
+        None
+    }
+}
 
 use std::collections::HashSet;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use kube_verdict::pod::items;
 use serde_json::Value;
 
 pub use crate::manifest::ObjectRef;
+use crate::manifest::json::text;
 pub(crate) use aim::Aim;
 pub use error::{Error, ErrorKind};
+use parallel::try_at_once;
 pub(crate) use parallel::{MOST_AT_ONCE, at_once, both};
-pub use process::{Process, Target};
+pub(crate) use patience::{Attempt, Failure, Patience};
+pub use process::Process;
+pub(crate) use proxy::{connect, run_if_keeper};
 pub(crate) use request::plural;
 pub use request::{ApplyMode, Cascade, Exec, Logs, Patch, Query};
+pub(crate) use retrying::Retrying;
+pub use target::Target;
 pub(crate) use tunnel::Tunnel;
+
+/// The time for one call, which may include a login. kubectl's own `--request-timeout` would keep it from using the service account
+/// of a pod.
+const LIMIT: Duration = Duration::from_secs(300);
 
 /// The result of a call.
 pub type Result<T> = std::result::Result<T, Error>;
@@ -97,6 +133,28 @@ pub trait Kubectl: Send + Sync {
     /// Waits up to `longest` for a change of the objects that `query` lists, and returns false if there was none. It may
     /// report a change that is none. Without the right to watch, it reports one every few seconds.
     fn has_changed(&self, query: &Query, longest: Duration) -> bool;
+
+    /// Returns the last state of a Job that has been deleted since it was `seen`. `None` without the right to watch.
+    fn deleted_job(&self, _seen: &Value) -> Result<Option<Value>> {
+        Ok(None)
+    }
+}
+
+/// Returns the items of a list from the API server as kubectl prints them: with their kind, and with sorted keys. Snapshots
+/// compare fields in that order.
+fn list_items(mut list: Value, api_version: &str, kind: &str) -> Option<Vec<Value>> {
+    let mut objects = match list.get_mut("items")?.take() {
+        Value::Array(objects) => objects,
+        Value::Null => Vec::new(),
+        _ => return None,
+    };
+    for object in &mut objects {
+        object
+            .as_object_mut()?
+            .extend([("apiVersion".to_owned(), api_version.into()), ("kind".to_owned(), kind.into())]);
+        object.sort_all_objects();
+    }
+    Some(objects)
 }
 
 pub(crate) fn references(objects: &[&Value]) -> Vec<ObjectRef> {
@@ -113,7 +171,7 @@ fn compare_and_delete<K: Kubectl + ?Sized>(
     let live = kubectl.get(namespace, &references(seen))?;
     let uids: HashSet<&Value> = seen.iter().map(|own| &own["metadata"]["uid"]).collect();
     match live.iter().find(|live| !uids.contains(&live["metadata"]["uid"])) {
-        Some(other) => Err(Error::new(ErrorKind::Conflict, format!("{} has another UID now", ObjectRef::of(other)))),
+        Some(other) => Err(Error::other_uid(&ObjectRef::of(other))),
         None => kubectl.delete(namespace, &references(&Vec::from_iter(&live)), cascade),
     }
 }
@@ -127,6 +185,21 @@ pub struct Server {
     pub version: String,
     /// `34`. `None` if the server reports no number.
     pub minor: Option<u32>,
+}
+
+impl Server {
+    /// `version` is the answer to `/version`.
+    fn new(target: &Target, version: &Value) -> Server {
+        Server {
+            context: target.context.clone(),
+            version: text(version, "/gitVersion").to_owned(),
+            minor: minor_of(version),
+        }
+    }
+}
+
+fn minor_of(version: &Value) -> Option<u32> {
+    text(version, "/minor").trim_end_matches('+').parse().ok()
 }
 
 /// The answer to a [`Query`].
@@ -158,4 +231,19 @@ pub struct Outline {
     pub is_default: bool,
     /// True if only a finalizer keeps it.
     pub is_deleted: bool,
+}
+
+impl Outline {
+    pub(crate) fn new(object: &Value) -> Outline {
+        let metadata = &object["metadata"];
+        let entries = ["data", "binaryData"].into_iter().filter_map(|part| object[part].as_object()).flatten();
+        let default_mark = format!("{}.kubernetes.io/is-default-class", text(object, "/kind").to_lowercase());
+        Outline {
+            name: text(metadata, "/name").to_owned(),
+            keys: entries.map(|(key, _)| key.clone()).collect(),
+            owners: items(metadata, "ownerReferences").map(|owner| text(owner, "/uid").to_owned()).collect(),
+            is_default: metadata["annotations"][default_mark] == "true",
+            is_deleted: metadata["deletionTimestamp"].is_string(),
+        }
+    }
 }

@@ -2,7 +2,9 @@
 
 use std::thread;
 
-/// The number of kubectl processes that one step runs at once.
+use super::Result;
+
+/// The number of calls that one step runs at once.
 pub(crate) const MOST_AT_ONCE: usize = 8;
 
 pub(crate) fn both<A: Send, B: Send>(first: impl FnOnce() -> A + Send, second: impl FnOnce() -> B + Send) -> (A, B) {
@@ -21,6 +23,11 @@ pub(crate) fn at_once<T: Sync, R: Send>(inputs: &[T], call: impl Fn(&T) -> R + S
         })
     };
     inputs.chunks(MOST_AT_ONCE).flat_map(run_chunk).collect()
+}
+
+/// Like [`at_once`], but it starts no further calls after a failure.
+pub(super) fn try_at_once<T: Sync, R: Send>(inputs: &[T], call: impl Fn(&T) -> Result<R> + Sync) -> Result<Vec<R>> {
+    inputs.chunks(MOST_AT_ONCE).flat_map(|chunk| at_once(chunk, &call)).collect()
 }
 
 fn joined<T>(thread: thread::ScopedJoinHandle<T>) -> T {

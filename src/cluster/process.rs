@@ -1,44 +1,27 @@
 //! [`Kubectl`] by the program of that name.
 
-use std::ffi::OsString;
-use std::io::{self, Write};
-use std::path::PathBuf;
-use std::process::Command;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::process::{Child, Stdio};
+use std::sync::OnceLock;
 use std::time::Duration;
 
-use kube_verdict::source::visible;
 use serde_json::{Value, json};
 
 use super::batches::{self, BURST, MOST_NAMES, MOST_OBJECTS};
-use super::child::{self, Finished};
+use super::child::Finished;
 use super::request::plural;
-use super::watch::Watch;
+use super::watch::{Stream, Watches};
 use super::{
-    ApplyMode, Cascade, Error, ErrorKind, Exec, Kubectl, Listing, Logs, ObjectRef, Outline, Patch, Query, Result,
-    Server, Tunnel, at_once, both, compare_and_delete, references,
+    ApplyMode, Cascade, Error, ErrorKind, Exec, Failure, Kubectl, LIMIT, Listing, Logs, ObjectRef, Outline, Patch,
+    Query, Result, Server, Target, Tunnel, at_once, both, compare_and_delete, list_items, minor_of, paths, references,
+    try_at_once,
 };
-use crate::manifest::json::{text, unpacked};
-
-/// kubectl's own `--request-timeout` would keep it from using the service account of a pod.
-const LIMIT: Duration = Duration::from_secs(300);
+use crate::manifest::json::unpacked;
 
 /// Prints the name of each object with its keys, `*` for a default class, and `^UID` for each owner.
 const OUTLINES: &str = r#"-o=go-template={{define "one"}}{{.metadata.name}}{{range $key, $_ := .data}} {{$key}}{{end}}{{range $key, $_ := .binaryData}} {{$key}}{{end}}{{range $key, $value := .metadata.annotations}}{{if eq $key "storageclass.kubernetes.io/is-default-class" "ingressclass.kubernetes.io/is-default-class"}}{{if eq $value "true"}} *{{end}}{{end}}{{end}}{{if .metadata.deletionTimestamp}} !{{end}}{{range .metadata.ownerReferences}} ^{{.uid}}{{end}}{{"\n"}}{{end}}{{if .metadata.name}}{{template "one" .}}{{else}}{{range .items}}{{template "one" .}}{{end}}{{end}}"#;
 
 /// The first kubectl with `delete --interactive`.
 const ASKS_FROM_MINOR: u32 = 29;
-
-/// The flags that choose a cluster.
-#[derive(Clone, Debug, Default)]
-pub struct Target {
-    /// `None` means the current context.
-    pub context: Option<String>,
-    /// `None` leaves the choice to kubectl.
-    pub kubeconfig: Option<PathBuf>,
-    /// True if each call is printed on standard error.
-    pub is_verbose: bool,
-}
 
 /// Returns the flag against a kuberc's dry run. It is left out without a kuberc, because scripts that guard kubectl take any
 /// `--dry-run` for harmless.
@@ -47,29 +30,34 @@ fn no_dry_run() -> &'static [&'static str] {
     if std::env::var_os("KUBERC").is_some() || is_in_home() { &["--dry-run=none"] } else { &[] }
 }
 
+fn is_in_pod() -> bool {
+    std::env::var_os("KUBERNETES_SERVICE_HOST").is_some()
+}
+
 /// Starts kubectl for each call. A kuberc can change the default of any flag, so calls that write state theirs.
 pub struct Process {
     target: Target,
-    /// The minor version of kubectl itself, once it has said it.
-    client_minor: OnceLock<u32>,
+    /// The minor version of kubectl itself.
+    client_minor: OnceLock<Option<u32>>,
     served: OnceLock<String>,
-    /// True if raw requests reach the API server of the context.
-    takes_raw: OnceLock<bool>,
-    watch: Mutex<Option<Watch>>,
+    server_path: OnceLock<Option<String>>,
+    /// True if kubectl leaves that path out of raw requests.
+    drops_server_path: OnceLock<bool>,
+    watches: Watches,
 }
 
 impl Process {
     /// Makes no call. Without a context, each call goes to the one that is current then.
     pub fn new(target: Target) -> Process {
-        let (client_minor, served, takes_raw, watch) = Default::default();
-        Process { target, client_minor, served, takes_raw, watch }
+        let (client_minor, served, server_path, drops_server_path, watches) = Default::default();
+        Process { target, client_minor, served, server_path, drops_server_path, watches }
     }
 
     /// Stays with the context that is current now, even if another terminal changes it. Whatever writes needs this.
     pub fn pinned(target: Target) -> Result<Process> {
         let mut process = Process::new(target);
         if process.target.context.is_none() {
-            let current = process.ask(&["config", "current-context"], String::new(), LIMIT)?;
+            let current = process.ask(&["config", "current-context"])?;
             process.target.context = current.is_success.then(|| current.stdout.trim().to_owned());
         }
         Ok(process)
@@ -83,37 +71,16 @@ impl Process {
     /// Opens a tunnel to a port of a pod.
     pub(crate) fn tunnel(&self, namespace: &str, pod: &str, port: u16) -> Result<Tunnel> {
         let (pod, port, namespace) = (format!("pod/{pod}"), format!(":{port}"), format!("--namespace={namespace}"));
-        Tunnel::open(self.command(&["port-forward", &pod, &port, "--address=127.0.0.1", &namespace]))
-    }
-
-    fn command(&self, arguments: &[&str]) -> Command {
-        let mut flags: Vec<OsString> = Vec::new();
-        flags.extend(self.target.kubeconfig.iter().flat_map(|file| ["--kubeconfig".into(), file.into()]));
-        flags.extend(self.target.context.iter().map(|name| format!("--context={name}").into()));
-        // After `--`, the flags would go to the container.
-        let (own, rest) =
-            arguments.split_at(arguments.iter().position(|word| *word == "--").unwrap_or(arguments.len()));
-        let mut command = Command::new("kubectl");
-        command.args(own).args(flags).args(rest);
-        if self.target.is_verbose {
-            let words: Vec<String> = command.get_args().map(|word| shown(&word.to_string_lossy())).collect();
-            let _ = io::stderr().write_all(format!("+ kubectl {}\n", words.join(" ")).as_bytes());
-        }
-        command
+        Tunnel::open(self.target.command(&["port-forward", &pod, &port, "--address=127.0.0.1", &namespace]))
     }
 
     /// Returns the output even if kubectl fails.
-    fn ask(&self, arguments: &[&str], input: String, limit: Duration) -> Result<Finished> {
-        child::run(self.command(arguments), input, limit).map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => {
-                Error::new(ErrorKind::NoKubectl, "there is no kubectl in PATH; install it, or use `cpgen render`")
-            }
-            _ => Error::new(ErrorKind::Unavailable, format!("kubectl {} did not end: {error}", arguments[0])),
-        })
+    fn ask(&self, arguments: &[&str]) -> Result<Finished> {
+        self.target.ask(arguments, "", LIMIT)
     }
 
     fn run(&self, arguments: &[&str], input: String, limit: Duration) -> Result<String> {
-        let finished = self.ask(arguments, input, limit)?;
+        let finished = self.target.ask(arguments, &input, limit)?;
         if finished.is_success { Ok(finished.stdout) } else { Err(Error::of_kubectl(arguments[0], &finished.stderr)) }
     }
 
@@ -143,25 +110,53 @@ impl Process {
         results.into_iter().collect()
     }
 
+    /// Returns the path of the server's URL, as Rancher has one. `None` if kubectl does not show its server.
+    fn server_path(&self) -> Option<&str> {
+        let find = || match self.url().ok()? {
+            Some(url) => {
+                let address = url.split_once("://")?.1.trim_end_matches('/');
+                Some(address.find('/').map_or("", |start| &address[start..]).to_owned())
+            }
+            None => (self.target.context.is_none() && is_in_pod()).then(String::new),
+        };
+        self.server_path.get_or_init(find).as_deref()
+    }
+
+    /// Returns the namespace that a wrapper gives kubectl, or else `default`. This call sends no request, so it needs no login.
+    fn namespace_of_flags(&self) -> Option<String> {
+        let printed = self.ask(&["create", "configmap", "unsent", "--dry-run=client", "-o", "json"]).ok()?.stdout;
+        let object = printed.parse::<Value>().ok().filter(|object| object["kind"] == "ConfigMap")?;
+        Some(object["metadata"]["namespace"].as_str().unwrap_or("default").to_owned())
+    }
+
+    /// Returns the argument of `--raw`. An older kubectl drops the path of the server's URL, and would reach another cluster.
+    fn raw(&self, path: &str) -> Result<String> {
+        let prefix = self.server_path().unwrap_or_default();
+        if !prefix.is_empty() && self.drops_server_path.get().is_none() {
+            // A newer kubectl sends the prefix twice.
+            match self.run(&["get", "--raw", &format!("{prefix}/version")], String::new(), LIMIT) {
+                Err(error) if error.outage().is_some() => return Err(error),
+                answer => self.drops_server_path.get_or_init(|| answer.is_ok()),
+            };
+        }
+        Ok(if self.drops_server_path.get() == Some(&true) { format!("{prefix}{path}") } else { path.to_owned() })
+    }
+
     /// Lists ConfigMaps as the API server sends them. kubectl takes ten times as long to decode and print them.
     fn raw_config_maps(&self, query: &Query) -> Option<Vec<Value>> {
-        // A raw request drops the path of the server's URL. Under Rancher, it would reach another cluster.
-        let has_no_path = |url: &str| url.trim_end_matches('/').matches('/').count() == 2;
-        let is_in_pod = self.target.context.is_none() && std::env::var_os("KUBERNETES_SERVICE_HOST").is_some();
-        let takes_raw = || self.url().is_ok_and(|url| url.map_or(is_in_pod, |url| has_no_path(&url)));
-        let namespace =
-            query.namespace.as_ref().filter(|_| query.fields.is_empty() && *self.takes_raw.get_or_init(takes_raw))?;
-        let selector = query.label_selector().replace('=', "%3D").replace(',', "%2C");
-        let url = format!("/api/v1/namespaces/{namespace}/configmaps?labelSelector={selector}");
-        let list: Value = self.run(&["get", "--raw", &url], String::new(), LIMIT).ok()?.parse().ok()?;
-        let mut items =
-            Some(list).filter(|list| list["kind"] == "ConfigMapList" && list["items"].is_array()).map(unpacked)?;
-        for item in items.iter_mut().filter_map(Value::as_object_mut) {
-            item.extend([("apiVersion".to_owned(), "v1".into()), ("kind".to_owned(), "ConfigMap".into())]);
-            // Snapshots compare the fields in the order in which kubectl prints them.
-            item.sort_keys();
+        if self.server_path() != Some("") {
+            return None;
         }
-        Some(items)
+        let url = paths::list(query, "configmap");
+        let list: Value = self.run(&["get", "--raw", &url], String::new(), LIMIT).ok()?.parse().ok()?;
+        if list["kind"] == "ConfigMapList" { list_items(list, "v1", "ConfigMap") } else { None }
+    }
+
+    fn stream(&self, path: &str) -> Option<Stream> {
+        let mut command = self.target.command(&["get", "--raw", &self.raw(path).ok()?]);
+        let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().ok()?;
+        let stdout = child.stdout.take()?;
+        Some(Stream { body: Box::new(|| Some(Box::new(stdout))), request: Box::new(Running(child)) })
     }
 
     fn run_apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode, output: &[&str]) -> Result<String> {
@@ -177,7 +172,11 @@ impl Process {
 
     /// Returns the words that begin a deletion. If kubectl asks and gets no answer, it deletes nothing and exits with 0.
     fn deletion(&self) -> Vec<&'static str> {
-        let can_ask = self.client_minor.get().is_none_or(|minor| *minor >= ASKS_FROM_MINOR);
+        let ask_version = || {
+            let versions: Value = self.ask(&["version", "--client", "-o", "json"]).ok()?.stdout.parse().ok()?;
+            minor_of(&versions["clientVersion"])
+        };
+        let can_ask = self.client_minor.get_or_init(ask_version).is_none_or(|minor| minor >= ASKS_FROM_MINOR);
         ["delete"].into_iter().chain(can_ask.then_some("--interactive=false")).collect()
     }
 }
@@ -185,25 +184,26 @@ impl Process {
 impl Kubectl for Process {
     fn server(&self) -> Result<Server> {
         let versions = objects_in(&self.run(&["version", "-o", "json"], String::new(), LIMIT)?)?;
-        let server = versions.first().map_or(&Value::Null, |both| &both["serverVersion"]);
-        let minor_of = |version: &Value| text(version, "/minor").trim_end_matches('+').parse().ok();
-        if let Some(client) = versions.first().and_then(|both| minor_of(&both["clientVersion"])) {
-            self.client_minor.get_or_init(|| client);
-        }
-        let minor = minor_of(server);
-        Ok(Server { context: self.target.context.clone(), version: text(server, "/gitVersion").to_owned(), minor })
+        let versions = versions.first().unwrap_or(&Value::Null);
+        self.client_minor.get_or_init(|| minor_of(&versions["clientVersion"]));
+        Ok(Server::new(&self.target, &versions["serverVersion"]))
     }
 
     fn url(&self) -> Result<Option<String>> {
-        let finished =
-            self.ask(&["config", "view", "--minify", "-o", "jsonpath={..cluster.server}"], String::new(), LIMIT)?;
+        let finished = self.ask(&["config", "view", "--minify", "-o", "jsonpath={..cluster.server}"])?;
         Ok(Some(finished.stdout).filter(|url| finished.is_success && !url.is_empty()))
     }
 
     fn default_namespace(&self) -> Result<String> {
         match self.run(&["config", "view", "--minify", "-o", "jsonpath={..namespace}"], String::new(), LIMIT) {
             Ok(name) if !name.is_empty() => Ok(name),
-            // Without one in the kubeconfig, kubectl takes that of its pod, or else `default`.
+            Ok(_)
+                if !is_in_pod()
+                    && let Some(name) = self.namespace_of_flags() =>
+            {
+                Ok(name)
+            }
+            // Without one in the kubeconfig, kubectl takes that of its pod.
             _ => {
                 let arguments = ["get", "serviceaccount", "default", "-o", "jsonpath={.metadata.namespace}"];
                 // A refusal names the namespace too.
@@ -219,8 +219,8 @@ impl Kubectl for Process {
     fn served<'k>(&self, kinds: &[&'k str]) -> Result<Vec<&'k str>> {
         if self.served.get().is_none() {
             // It fails if any aggregated API is down, and still lists the others.
-            let finished = self.ask(&["api-resources", "-o", "name"], String::new(), LIMIT)?;
-            if finished.stdout.is_empty() {
+            let finished = self.ask(&["api-resources", "-o", "name"])?;
+            if finished.stdout.is_empty() || !finished.is_success && !finished.stdout.contains("statefulsets.apps") {
                 return Err(Error::of_kubectl("api-resources", &finished.stderr));
             }
             self.served.get_or_init(|| finished.stdout);
@@ -240,7 +240,7 @@ impl Kubectl for Process {
         for (flag, terms) in [("--selector", &labels), ("--field-selector", &fields)] {
             arguments.extend([flag, terms].into_iter().filter(|_| !terms.is_empty()));
         }
-        let finished = self.ask(&arguments, String::new(), LIMIT)?;
+        let finished = self.ask(&arguments)?;
         if finished.is_success {
             return Ok(Listing { objects: objects_in(&finished.stdout)?, ..Listing::default() });
         }
@@ -255,10 +255,13 @@ impl Kubectl for Process {
             }
             let mut listing = self.list(&Query { kinds, ..query.clone() })?;
             for kind in unknown {
-                let error = Error::new(ErrorKind::UnknownKind, format!("the cluster has no kind {kind}"));
+                let error = Error::unknown_kind(&kind);
                 listing.unread.insert(kind, error);
             }
             return Ok(listing);
+        }
+        if error.kind != ErrorKind::Forbidden {
+            return Err(error);
         }
         // kubectl has printed what it may read, and one line for each other kind.
         let mut listing = Listing::default();
@@ -291,8 +294,8 @@ impl Kubectl for Process {
     fn get(&self, namespace: &str, names: &[ObjectRef]) -> Result<Vec<Value>> {
         let arguments = ["get", "--ignore-not-found", "--show-managed-fields", "-o", "json"];
         let found =
-            at_once(&batches::of_names(names), |names| objects_in(&self.run_for(namespace, &arguments, names)?));
-        Ok(found.into_iter().collect::<Result<Vec<_>>>()?.into_iter().flatten().collect())
+            try_at_once(&batches::of_names(names), |names| objects_in(&self.run_for(namespace, &arguments, names)?))?;
+        Ok(found.into_iter().flatten().collect())
     }
 
     fn outlines(&self, namespace: &str, kind: &str, names: &[&str]) -> Result<Vec<Outline>> {
@@ -352,35 +355,28 @@ impl Kubectl for Process {
         names.chunks(MOST_NAMES).try_for_each(|names| self.run_for(namespace, &arguments, names).map(drop))
     }
 
-    /// Only a raw request can name a UID. It fails for an irregular plural, and if the server's URL has a path, as under Rancher.
+    /// Only a raw request can name a UID. It fails for an irregular plural.
     fn delete_seen(&self, namespace: &str, seen: &[&Value], cascade: Cascade) -> Result<()> {
-        let policy = if cascade == Cascade::Orphan { "Orphan" } else { "Background" };
         let results = at_once(seen, |object| {
-            let preconditions = json!({ "uid": object["metadata"]["uid"] });
-            let options = json!({ "apiVersion": "v1", "kind": "DeleteOptions", "propagationPolicy": policy, "preconditions": preconditions });
-            self.run(
-                &[&self.deletion(), &["--raw", &url_of(object), "-f", "-"][..]].concat(),
-                options.to_string(),
-                LIMIT,
-            )
+            let (url, options) =
+                (self.raw(&paths::object(object))?, paths::delete_options(cascade, &object["metadata"]["uid"]));
+            self.run(&[&self.deletion(), &["--raw", &url, "-f", "-"][..]].concat(), options.to_string(), LIMIT)
         });
+        if let Some(error) = results.iter().filter_map(|result| result.as_ref().err()).find(|error| error.is_unserved())
+        {
+            return Err(error.clone());
+        }
         let failed = seen.iter().zip(results).filter(|(_, result)| result.is_err()).map(|(object, _)| *object);
         compare_and_delete(self, namespace, &Vec::from_iter(failed), cascade)
     }
 
     fn evict(&self, namespace: &str, pod: &Value) -> Result<bool> {
-        let eviction = json!({
-            "apiVersion": "policy/v1",
-            "kind": "Eviction",
-            "metadata": { "name": pod["metadata"]["name"], "namespace": namespace },
-            "deleteOptions": { "preconditions": { "uid": pod["metadata"]["uid"] } },
-        });
-        let url = format!("{}/eviction", url_of(pod));
-        match self.ask(&["create", "--raw", &url, "-f", "-"], eviction.to_string(), LIMIT)? {
-            finished if finished.is_success => Ok(true),
-            finished if finished.stderr.contains("(TooManyRequests)") => Ok(false),
-            finished => Err(Error::of_kubectl("create", &finished.stderr)),
-        }
+        let url = self.raw(&format!("{}/eviction", paths::object(pod)))?;
+        let eviction = paths::eviction(namespace, pod).to_string();
+        let Err(error) = self.run(&["create", "--raw", &url, "-f", "-"], eviction, LIMIT) else { return Ok(true) };
+        // A budget or a webhook says "not now" with the code by which the API server also throttles.
+        let is_held_back = error.message.contains("disruption budget") || error.kind == ErrorKind::Forbidden;
+        if error.message.contains("(TooManyRequests)") && is_held_back { Ok(false) } else { Err(error) }
     }
 
     fn logs(&self, request: &Logs) -> Result<String> {
@@ -402,34 +398,27 @@ impl Kubectl for Process {
     }
 
     fn has_changed(&self, query: &Query, longest: Duration) -> bool {
-        let mut current = self.watch.lock().unwrap_or_else(PoisonError::into_inner);
-        let has_ended = current.as_mut().is_some_and(Watch::has_ended);
-        current.take_if(|watch| has_ended || watch.query != *query);
-        let watch = current.get_or_insert_with(|| Watch::start(query, |arguments| self.command(arguments)));
-        has_ended || watch.has_changed(longest)
+        self.watches.has_changed(query, longest, &|path| self.stream(path))
+    }
+
+    fn deleted_job(&self, seen: &Value) -> Result<Option<Value>> {
+        self.watches.deleted_job(seen, |path| self.run(&["get", "--raw", &self.raw(path)?], String::new(), LIMIT))
+    }
+}
+
+/// A kubectl that runs until this is dropped.
+struct Running(Child);
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        // It may have ended by itself.
+        let _ = self.0.kill().and(self.0.wait());
     }
 }
 
 /// Returns a kind as `kubectl api-resources` lists it: `statefulsets.apps`.
 fn full(kind: &str) -> String {
     kind.split_once('.').map_or_else(|| plural(kind), |(_, group)| format!("{}.{group}", plural(kind)))
-}
-
-/// Returns the path of an object that has been read.
-fn url_of(object: &Value) -> String {
-    let (version, reference) = (text(object, "/apiVersion"), ObjectRef::of(object));
-    let root = if reference.group.is_empty() { "api" } else { "apis" };
-    let scope = object["metadata"]["namespace"].as_str().map(|name| format!("/namespaces/{name}")).unwrap_or_default();
-    format!("/{root}/{version}{scope}/{}/{}", plural(&reference.kind), reference.name)
-}
-
-/// Returns an argument for `--verbose`. Scripts, patches and templates are cut short.
-fn shown(word: &str) -> String {
-    const MOST: usize = 200;
-    let short: String = word.chars().take(MOST).collect();
-    let word = visible(if short.len() < word.len() { short + "..." } else { short });
-    let is_plain = word.chars().all(|c| c.is_ascii_alphanumeric() || "-_=/.,:@".contains(c));
-    if is_plain { word } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }
 
 /// Returns the objects in the JSON that kubectl prints: none, one, or lists.

@@ -50,7 +50,7 @@ impl Query {
 }
 
 /// How objects are applied.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct ApplyMode {
     /// Server-side apply, which takes over fields that conflict.
     pub is_server_side: bool,

@@ -10,10 +10,11 @@ use super::folder::Folder;
 use super::render::{Judged, judge, templates};
 use super::running::{connect, exit_code};
 use super::{Failure, Output, exceptions, input, stored};
-use crate::apply::{self, Context, Goal, Host, Options, runner};
+use crate::apply::{self, Context, Goal, Options, runner};
 use crate::change::risks::check_accepted;
 use crate::cli::{Apply, Cli, Command};
-use crate::cluster::{Aim, Kubectl, Target};
+use crate::cluster::{Aim, Kubectl, Retrying, Target};
+use crate::host::Host;
 use crate::passwords::{self, Secret};
 use crate::plan::{Request, Side, State};
 use crate::render::Templates;
@@ -41,7 +42,7 @@ enum Work {
 pub fn run(args: &Apply, output: &mut Output) -> Result<(), Failure> {
     let prepared = Prepared::new(args, output)?;
     let (kubectl, host) = connect(prepared.target.clone(), &prepared.options, output)?;
-    output.verdict = prepared.run(&kubectl, &host)?;
+    output.verdict = prepared.run(&*kubectl, &host)?;
     Ok(())
 }
 
@@ -117,6 +118,7 @@ impl Prepared {
     pub fn run(&self, kubectl: &dyn Kubectl, host: &dyn Host) -> Result<u8, Failure> {
         let Prepared { work, options, templates, exceptions, .. } = self;
         let rendering = &Request { templates, exceptions, accepted: &options.accepted, cleans_up: false };
+        let kubectl = &Retrying::new(kubectl, host);
         let result = match work {
             Work::Goal(goal) => apply::run(Context { options, rendering, kubectl, host }, None, goal),
             Work::Runner { platform, id } => runner::run(platform, id, options, kubectl, host),

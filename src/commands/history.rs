@@ -6,7 +6,7 @@ use std::path::Path;
 use kube_verdict::source::visible;
 use serde_json::{Value, json};
 
-use super::running::{target, unread};
+use super::running::{Reader, target, unread};
 use super::show::{key_path, only, table};
 use super::status::escaped;
 use super::{Failure, Output, exceptions};
@@ -24,7 +24,8 @@ const FORMAT: u32 = 1;
 const MOST_CHANGES: usize = 3;
 
 pub fn run(args: &History, output: &mut Output) -> Result<(), Failure> {
-    let kubectl = Process::new(target(&args.address.connection));
+    let reader = Reader::connect(Process::new(target(&args.address.connection)));
+    let kubectl = reader.kubectl();
     let name = args.platform.as_deref().or(args.address.name.as_deref());
     let (namespace, platform) = locate(&kubectl, args.address.namespace.as_deref(), name).map_err(unread)?;
     let revisions = history::read(&kubectl, &namespace, &platform).map_err(unread)?;
@@ -67,7 +68,8 @@ pub(super) fn text(revisions: &[Revision]) -> String {
 
 /// Returns what `cpgen show values --live` prints.
 pub fn values(key: Option<&str>, input: &Input, live: &Live, output: &mut Output) -> Result<String, Failure> {
-    let kubectl = Process::new(target(&live.connection));
+    let reader = Reader::connect(Process::new(target(&live.connection)));
+    let kubectl = reader.kubectl();
     let path = key_path(key)?;
     let (namespace, platform) = locate(&kubectl, input.namespace.as_deref(), input.name.as_deref()).map_err(unread)?;
     let (templates, exceptions) = (&Templates::default(), &exceptions::read(&[])?);

@@ -48,10 +48,13 @@ use crate::terminal::{count, report};
 pub use failure::Failure;
 pub use schema::{commented_defaults, json_schema};
 #[doc(hidden)]
-pub use {crate::apply::Host, apply::Prepared, running::Operation};
+pub use {crate::host::Host, apply::Prepared, running::Operation};
 
 /// Runs the command line of this process.
 pub fn main() -> ExitCode {
+    if let Some(code) = crate::cluster::run_if_keeper() {
+        return code;
+    }
     limit_threads();
     let cli = match arguments::parse(&one_dash::two_dashes(std::env::args_os())) {
         Ok(cli) => cli,

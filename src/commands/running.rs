@@ -8,10 +8,11 @@ use kube_verdict::verdict::Exceptions;
 
 use super::render::templates;
 use super::{Failure, Output, exceptions};
-use crate::apply::{self, Context, Error, Goal, Host, Options, System};
+use crate::apply::{self, Context, Error, Goal, Options};
 use crate::change::risks::check_accepted;
 use crate::cli::{Cli, Command, Connection, Input};
-use crate::cluster::{Aim, Kubectl, Process, Target};
+use crate::cluster::{self, Aim, Kubectl, Process, Retrying, Target};
+use crate::host::{Host, System};
 use crate::plan::Request;
 use crate::render::Templates;
 
@@ -31,7 +32,7 @@ pub struct Operation {
 pub fn run(command: &Command, output: &mut Output) -> Result<(), Failure> {
     let operation = Operation::new(command, output)?;
     let (kubectl, host) = connect(operation.target.clone(), &operation.options, output)?;
-    output.verdict = operation.run(&kubectl, &host)?;
+    output.verdict = operation.run(&*kubectl, &host)?;
     Ok(())
 }
 
@@ -41,7 +42,7 @@ pub fn target(connection: &Connection) -> Target {
 }
 
 /// Prepares a run that may change the cluster.
-pub fn connect(target: Target, options: &Options, output: &mut Output) -> Result<(Process, System), Failure> {
+pub fn connect(target: Target, options: &Options, output: &mut Output) -> Result<(Box<dyn Kubectl>, System), Failure> {
     // The user has to see warnings before the question.
     eprint!("{}", std::mem::take(&mut output.messages));
     let host = System::new();
@@ -49,10 +50,28 @@ pub fn connect(target: Target, options: &Options, output: &mut Output) -> Result
     if !options.is_confirmed && !options.is_dry_run && !can_ask {
         return Err(Failure::Usage("there is no terminal to ask on; pass --yes, or --dry-run".to_owned()));
     }
-    Ok((Process::pinned(target).map_err(|error| of_kubectl(&error))?, host))
+    let process = Process::pinned(target).map_err(|error| of_kubectl(&error))?;
+    Ok((cluster::connect(process, &host), host))
 }
 
-fn of_kubectl(error: &crate::cluster::Error) -> Failure {
+/// The connection of a command that only reads.
+pub struct Reader {
+    connection: Box<dyn Kubectl>,
+    host: System,
+}
+
+impl Reader {
+    pub fn connect(process: Process) -> Reader {
+        let host = System::without_signals();
+        Reader { connection: cluster::connect(process, &host), host }
+    }
+
+    pub fn kubectl(&self) -> Retrying<'_> {
+        Retrying::new(&*self.connection, &self.host)
+    }
+}
+
+fn of_kubectl(error: &cluster::Error) -> Failure {
     Failure::Io(anyhow::anyhow!("{error} (when that is solved, the same command continues)"))
 }
 
@@ -145,6 +164,7 @@ impl Operation {
     pub fn run(&self, kubectl: &dyn Kubectl, host: &dyn Host) -> Result<u8, Failure> {
         let Operation { goal, name, options, templates, exceptions, .. } = self;
         let rendering = &Request { templates, exceptions, accepted: &options.accepted, cleans_up: false };
+        let kubectl = &Retrying::new(kubectl, host);
         exit_code(apply::run(Context { options, rendering, kubectl, host }, name.as_deref(), goal), host)
     }
 }

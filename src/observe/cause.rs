@@ -3,10 +3,11 @@
 use kube_verdict::pod::items;
 use serde_json::Value;
 
-use super::rollout::{has, pods_of};
+use super::rollout::pods_of;
 use super::{Evidence, Fact, log, pod};
 use crate::manifest::is_runner;
 use crate::manifest::json::text;
+use crate::observe::live::{Condition, Container, Exit, Job, Phase, Pod, Workload, conditions};
 
 /// No cause is longer. An exception can have a whole configuration in its message.
 const MOST_CHARACTERS: usize = 400;
@@ -46,32 +47,33 @@ pub struct LogSource<'v> {
 }
 
 /// Returns the container that keeps a pod from being Ready, or that has ended it.
-fn culprit(pod: &Value) -> Option<&Value> {
-    let statuses = items(&pod["status"], "initContainerStatuses").chain(items(&pod["status"], "containerStatuses"));
-    statuses.filter(|status| status["state"]["terminated"]["exitCode"] != 0).find(|status| status["ready"] != true)
+fn culprit(pod: &Value) -> Option<Container<'_>> {
+    Pod(pod)
+        .all_containers()
+        .find(|container| !container.is_ready() && container.exit().is_none_or(|end| end.code != 0))
 }
 
 /// Returns how a container has failed last, unless the pod has been Ready since.
-fn failure<'v>(pod: &Value, container: &'v Value) -> Option<&'v Value> {
+fn failure<'v>(pod: &Value, container: Container<'v>) -> Option<Exit<'v>> {
     /// The kubelet may restart a container a moment before it reports the pod as unready.
     const DELAY_SECONDS: i64 = 10;
     let unready_since = pod::readiness_changed(pod);
-    let started = pod::seconds(text(container, "/state/running/startedAt"));
+    let started = pod::seconds(container.started_at());
     if started.is_some_and(|started| unready_since > Some(started + DELAY_SECONDS)) {
         return None;
     }
-    let ends = [&container["state"]["terminated"], &container["lastState"]["terminated"]];
+    let ends = [container.exit(), container.previous_exit()];
     // The kubelet reports `Unknown` after a restart of the node.
-    ends.into_iter().find(|end| end["exitCode"].as_i64().is_some_and(|code| code != 0) && end["reason"] != "Unknown")
+    ends.into_iter().flatten().find(|end| end.code != 0 && end.reason != "Unknown")
 }
 
 /// Returns the log that [`of_pod`] needs, if any.
 pub fn log_source(pod: &Value) -> Option<LogSource<'_>> {
     let container = culprit(pod).filter(|_| !pod::is_stopping(pod))?;
-    let (is_running, failure) = (container["state"]["running"].is_object(), failure(pod, container));
-    let is_needed = failure.map_or(is_running, |end| end["reason"] != "OOMKilled");
-    let is_previous = failure.is_some() && container["state"]["terminated"].is_null();
-    is_needed.then(|| LogSource { container: text(container, "/name"), is_previous })
+    let (is_running, failure) = (container.is_running(), failure(pod, container));
+    let is_needed = failure.map_or(is_running, |end| !end.is_out_of_memory());
+    let is_previous = failure.is_some() && container.exit().is_none();
+    is_needed.then(|| LogSource { container: container.name(), is_previous })
 }
 
 /// Explains a pod that is not Ready.
@@ -89,33 +91,31 @@ fn explain(pod: &Value, evidence: &Evidence) -> (Trouble, String) {
         }
         return (Trouble::Stops, of_stop(pod, evidence));
     }
-    let is_unscheduled = |condition: &&Value| condition["type"] == "PodScheduled" && condition["status"] == "False";
-    if let Some(condition) = items(&pod["status"], "conditions").find(is_unscheduled) {
+    if let Some(message) = Pod(pod).scheduling_failure() {
         // The rest says that evicting other pods would not help.
-        let message = text(condition, "/message").split(" preemption:").next().unwrap_or_default();
+        let message = message.split(" preemption:").next().unwrap_or_default();
         return (Trouble::Unschedulable, claim_warning(pod, &evidence.events).unwrap_or(message).to_owned());
     }
-    if pod["status"]["reason"] == "Evicted" {
-        return (Trouble::Crashes, format!("evicted: {}", text(pod, "/status/message")));
+    if let Some(message) = Pod(pod).eviction_message() {
+        return (Trouble::Crashes, format!("evicted: {message}"));
     }
     let warning = warning(pod, &evidence.events);
     let Some(container) = culprit(pod) else {
-        let otherwise = match pod["spec"]["nodeName"].as_str() {
+        let otherwise = match Pod(pod).node() {
             Some(node) => format!("its node {node} does not report it as Ready"),
             None => "it has not been scheduled yet".to_owned(),
         };
         return (Trouble::NotReady, warning.or(claim_warning(pod, &evidence.events)).map_or(otherwise, str::to_owned));
     };
-    let waiting = &container["state"]["waiting"];
+    let waiting = container.waiting();
     let log = evidence.logs.get(pod::name(pod)).cloned().unwrap_or_default();
-    let is_blocked =
-        waiting.is_object() && !["CrashLoopBackOff", "PodInitializing"].contains(&text(waiting, "/reason"));
+    let is_blocked = waiting.is_some_and(|waiting| !["CrashLoopBackOff", "PodInitializing"].contains(&waiting.reason));
     if let Some(end) = failure(pod, container).filter(|_| !is_blocked) {
         return of_failure(pod, container, end, &log, &evidence.events);
     }
-    if waiting.is_object() {
-        return match (waiting["message"].as_str(), warning) {
-            (Some(message), _) => (Trouble::CannotStart, format!("{}: {message}", text(waiting, "/reason"))),
+    if let Some(waiting) = waiting {
+        return match (waiting.message, warning) {
+            (Some(message), _) => (Trouble::CannotStart, format!("{}: {message}", waiting.reason)),
             (None, Some(warning)) => (Trouble::CannotStart, warning.to_owned()),
             (None, None) => (Trouble::NotReady, "its container is being created".to_owned()),
         };
@@ -158,30 +158,30 @@ fn of_stop(pod: &Value, evidence: &Evidence) -> String {
     }
 }
 
-fn of_failure(pod: &Value, container: &Value, end: &Value, log: &Fact<String>, events: &[Value]) -> (Trouble, String) {
-    if end["reason"] == "OOMKilled" {
+fn of_failure(pod: &Value, container: Container, end: Exit, log: &Fact<String>, events: &[Value]) -> (Trouble, String) {
+    if end.is_out_of_memory() {
         return (Trouble::OutOfMemory, out_of_memory(pod, container));
     }
     let is_own = |event: &&Value| event["involvedObject"]["uid"] == pod["metadata"]["uid"];
     let is_liveness = |message: &&str| message.starts_with("Liveness probe failed");
-    let is_killed = end["exitCode"] == 137 || end["exitCode"] == 143;
+    let is_killed = end.code == 137 || end.code == 143;
     let probe =
         events.iter().filter(is_own).map(|event| text(event, "/message")).find(is_liveness).filter(|_| is_killed);
-    let cause = match (probe.or(end["message"].as_str().filter(|_| end["reason"] == "StartError")), log) {
+    let cause = match (probe.or(end.message.filter(|_| end.reason == "StartError")), log) {
         (Some(said), _) => said.to_owned(),
         (None, Fact::Known(log)) if is_killed => format!("it was killed; its log ends with: {}", log::fatal_cause(log)),
         (None, Fact::Known(log)) if is_runner(pod) => log::error_of_cpgen(log),
         (None, Fact::Known(log)) => log::fatal_cause(log),
         (None, Fact::Unknown(reason)) => format!("its log is unknown, because {reason}"),
     };
-    (Trouble::Crashes, format!("{cause} (exit code {})", end["exitCode"]))
+    (Trouble::Crashes, format!("{cause} (exit code {})", end.code))
 }
 
 /// Describes the OOM kill of a container, given its status.
-pub fn out_of_memory(pod: &Value, status: &Value) -> String {
+pub fn out_of_memory(pod: &Value, status: Container) -> String {
     let mut containers = items(&pod["spec"], "initContainers").chain(items(&pod["spec"], "containers"));
-    let spec = containers.find(|container| container["name"] == status["name"]);
-    let name = text(status, "/name");
+    let spec = containers.find(|container| container["name"] == status.name());
+    let name = status.name();
     match spec.and_then(|container| container["resources"]["limits"]["memory"].as_str()) {
         Some(limit) => format!("OOMKilled: container {name} needs more memory than its limit of {limit}"),
         None => format!("OOMKilled: the node has run out of memory for container {name}"),
@@ -191,21 +191,18 @@ pub fn out_of_memory(pod: &Value, status: &Value) -> String {
 /// Returns the pods that keep a workload or Job from being complete, the newest first.
 pub fn suspects<'v>(object: &Value, pods: &'v [Value]) -> Vec<&'v Value> {
     let is_suspect = |pod: &&Value| match object["kind"] == "Job" {
-        true => pod["status"]["phase"] != "Succeeded" && !has(pod, "Ready"),
+        true => Pod(pod).phase() != Phase::Succeeded && !Pod(pod).reports_ready(),
         false => pod::is_server(pod) && !pod::is_ready(pod),
     };
     let mut suspects: Vec<&Value> = pods_of(object, pods).into_iter().rev().filter(is_suspect).collect();
     // The last try of a Job says more than the next one, which only starts.
-    suspects.sort_by_key(|pod| pod["status"]["phase"] != "Failed");
+    suspects.sort_by_key(|pod| Pod(pod).phase() != Phase::Failed);
     suspects
 }
 
 /// Returns why Kubernetes does not create the pods of a workload or Job, or has given up on it.
 pub fn of_controller(object: &Value, events: &[Value]) -> Option<String> {
-    let is_failure = |condition: &&Value| {
-        condition["status"] == "True" && (condition["type"] == "ReplicaFailure" || condition["type"] == "Failed")
-    };
-    let condition = items(&object["status"], "conditions").find(is_failure).map(|entry| text(entry, "/message"));
+    let condition = Workload(object).replica_failure().or(Job(object).failure());
     condition.or_else(|| warning(object, events)).map(shortened)
 }
 
@@ -225,11 +222,9 @@ fn claim_warning<'v>(pod: &Value, events: &'v [Value]) -> Option<&'v str> {
             && disks.iter().any(|disk| disk.claim == about["name"].as_str())
             && time(event) >= text(pod, "/metadata/creationTimestamp")
     };
-    let is_waiting = |condition: &Value| {
-        ["PersistentVolumeClaim", "volume"].iter().any(|word| text(condition, "/message").contains(word))
-    };
-    let is_placed =
-        items(&pod["status"], "conditions").next().is_some() && !items(&pod["status"], "conditions").any(is_waiting);
+    let is_waiting =
+        |condition: Condition| ["PersistentVolumeClaim", "volume"].iter().any(|word| condition.message.contains(word));
+    let is_placed = conditions(pod).next().is_some() && !conditions(pod).any(is_waiting);
     latest(events.iter().filter(is_own)).filter(|_| !is_placed)
 }
 

@@ -12,7 +12,7 @@ pub const LABEL: &str = "cpgen.dev/history";
 const FORMAT: &str = "1";
 
 /// One state that a run has led to, or has tried to. A new field needs a default.
-#[derive(Clone, Default, Deserialize, Serialize)]
+#[derive(Clone, Default, PartialEq, Deserialize, Serialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Revision {
     pub number: u64,

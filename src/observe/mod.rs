@@ -10,6 +10,7 @@ pub(crate) mod health;
 pub(crate) mod history;
 pub(crate) mod limits;
 mod listener;
+pub mod live;
 pub(crate) mod log;
 mod metrics;
 pub(crate) mod owner;

@@ -6,8 +6,8 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 use time::{Date, Month};
 
-use super::rollout::has;
 use crate::manifest::json::text;
+use crate::observe::live::{Phase, Pod};
 
 /// The components on which the others depend, each after those that it waits for.
 const FOUNDATION: [&str; 3] = ["zookeeper", "kraft", "kafka"];
@@ -51,7 +51,7 @@ pub fn creator(object: &Value) -> (&str, &str) {
 
 /// False for the pods of Jobs, and for those that a Deployment no longer counts.
 pub fn is_server(pod: &Value) -> bool {
-    let has_ended = ["Failed", "Succeeded"].contains(&text(pod, "/status/phase"));
+    let has_ended = matches!(Pod(pod).phase(), Phase::Failed | Phase::Succeeded);
     pod["spec"]["restartPolicy"].as_str().is_none_or(|policy| policy == "Always")
         && !(creator(pod).0 == "ReplicaSet" && (has_ended || is_stopping(pod)))
 }
@@ -61,21 +61,17 @@ pub fn is_stopping(pod: &Value) -> bool {
 }
 
 pub fn is_ready(pod: &Value) -> bool {
-    has(pod, "Ready") && !is_stopping(pod)
+    Pod(pod).reports_ready() && !is_stopping(pod)
 }
 
 /// Returns when the pod last became Ready or unready.
 pub fn readiness_changed(pod: &Value) -> Option<i64> {
-    let readiness = items(&pod["status"], "conditions").find(|condition| condition["type"] == "Ready")?;
-    seconds(text(readiness, "/lastTransitionTime"))
+    seconds(Pod(pod).readiness()?.last_transition)
 }
 
 /// True if the main container runs, as far as Kubernetes knows.
 pub fn is_running(pod: &Value) -> bool {
-    let is_main = |status: &&Value| status["name"] == main(pod)["name"];
-    items(&pod["status"], "containerStatuses")
-        .find(is_main)
-        .is_some_and(|status| status["state"]["running"].is_object())
+    Pod(pod).containers().any(|container| main(pod)["name"] == container.name() && container.is_running())
 }
 
 /// Returns the container with the component's own process.

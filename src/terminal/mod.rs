@@ -1,5 +1,6 @@
 //! Draws findings for people: the line with a caret, in colour on a terminal.
 
+pub(crate) mod screen;
 mod window;
 
 use std::collections::{BTreeMap, HashMap};

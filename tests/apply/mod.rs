@@ -9,6 +9,7 @@ mod histories;
 mod interference;
 mod lab;
 mod operating;
+mod outages;
 mod owners;
 mod partial;
 mod passwords;
@@ -78,7 +79,7 @@ fn calls_that_write_state_their_flags_and_the_uid() {
           create*) read -r list; lease=${list#*\[}; lease=${lease%\]*}; echo "${lease%%\"name\"*}\"uid\":\"u1\",\"namespace\":\"n\",\"name\"${lease#*\"name\"}" >lease ;;
           delete*) read -r options; echo "$options" >>calls ;;
           "get Namespace"*) echo n ;;
-          apply*) exit 1 ;;
+          apply*) echo 'Error from server (Forbidden)' >&2; exit 1 ;;
         esac"#;
     let run = run(&folder, Some(kubectl), &["apply", "--yes", "-n", "n", "--accept", "missing-requirement"]);
     let calls = folder.read("calls");

@@ -349,3 +349,44 @@ fn a_wait_prints_each_line_of_each_pod_of_a_job_once() {
         lab.assert_complete(&world, "four", &said);
     }
 }
+
+#[test]
+fn a_run_without_a_change_writes_only_its_lock() {
+    let lab = Lab::new(&[("old", json!({ "topics": { "a": {} } })), ("new", json!({ "kafka": { "replicas": 4 } }))]);
+    let mut world = World::answering();
+    for line in ["-f old.yaml", "-f new.yaml --accept topic-removed"] {
+        lab.ends(&mut world, line, 0, &["complete"]);
+        world.sent.clear();
+        let again = lab.ends(&mut world, line, 0, &["complete"]);
+        assert!(again.writes == 0 && world.sent.is_empty(), "{line}: {:?}", world.sent);
+    }
+}
+
+#[test]
+fn a_job_that_is_deleted_as_it_ends_keeps_its_result() {
+    let lab = Lab::new(&[("old", json!({ "kafka": { "replicas": 4 } })), ("new", json!({ "topics": { "a": {} } }))]);
+    let mut world = lab.answering("old");
+    (world.cleaned_jobs, world.failing) = (Some(Vec::new()), Some("drain"));
+    lab.ends(&mut world, "-f new.yaml", 1, &["has failed"]);
+    world.failing = None;
+    lab.ends(&mut world, "-f new.yaml", 0, &["\ncomplete"]);
+    assert!(world.of_kind("Job").next().is_none() && world.get("pod/orders-kafka-3").is_none());
+}
+
+#[test]
+fn a_text_or_a_zero_that_only_looks_stored_is_applied() {
+    let values = |size: &str, spec: Value| {
+        let patch = json!({ "target": { "kind": "StatefulSet" }, "merge": { "spec": spec } });
+        json!({ "kafka": { "env": { "SIZE": size } }, "patches": [patch] })
+    };
+    let lab = Lab::new(&[
+        ("old", values("1000", json!({}))),
+        ("respelled", values("1k", json!({}))),
+        ("zero", values("1k", json!({ "revisionHistoryLimit": 0 }))),
+    ]);
+    let mut world = lab.installed("old");
+    for name in ["respelled", "zero"] {
+        let said = lab.ends(&mut world, &format!("-f {name}.yaml"), 0, &[]).said;
+        lab.assert_complete(&world, name, &said);
+    }
+}

@@ -48,11 +48,14 @@ const CPGEN: Table = &[
             "emit",
         ],
     ),
-    ("cluster", &["passwords", "manifest"]),
+    ("host", &["terminal"]),
+    ("cluster", &["terminal", "host", "passwords", "manifest"]),
     ("observe", &["passwords", "model", "manifest", "overview", "cluster"]),
     (
         "apply",
         &[
+            "terminal",
+            "host",
             "passwords",
             "model",
             "render",
@@ -74,6 +77,7 @@ const CPGEN: Table = &[
             "renamed",
             "rules",
             "terminal",
+            "host",
             "values",
             "passwords",
             "monitoring",

@@ -246,7 +246,7 @@ impl Site {
         }
         self.folder.write("calls", "");
         let mut command = self.folder.command(args);
-        command.env("PATH", format!("{}/bin:/usr/bin:/bin", self.folder.0.display()));
+        command.env("PATH", format!("{}/bin:/usr/bin:/bin", self.folder.0.display())).env("CPGEN_KUBECTL_PROXY", "off");
         finish(command, b"")
     }
 

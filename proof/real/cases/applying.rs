@@ -146,7 +146,7 @@ fn waiting(stand: &mut Stand) -> Result<String> {
     Applier::of(cluster, &bare, &[])?.ends(0, &[])?;
     let stuck = bare.changed(&json!({ "kafka": { "resources": { "requests": { "cpu": "500" } } } }));
     let mut run = Applier::of(cluster, &stuck, &["-v"])?;
-    run.says(&["+ kubectl get --raw", "0/10 nodes"])?;
+    run.says(&["&watch=true", "0/10 nodes"])?;
     let (before, begin) = (run.cpu_seconds()?, Instant::now());
     std::thread::sleep(Duration::from_secs(180));
     let percent = 100.0 * (run.cpu_seconds()? - before) / begin.elapsed().as_secs_f64();

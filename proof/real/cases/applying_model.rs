@@ -20,7 +20,7 @@ use crate::support::platform::merged;
 /// Runs kubectl, and kills cpgen after the apply that `KILL_AFTER` counts.
 const KILLER: &str = r#"#!/bin/bash
 PATH=${PATH#*:}
-[[ $1 = apply && $* != *--dry-run* ]] || exec kubectl "$@"
+[[ $1 = apply && $* != *--dry-run* && $* != *--field-manager=cpgen* ]] || exec kubectl "$@"
 kubectl "$@" || exit
 echo >>applies
 (($(wc -l <applies) != KILL_AFTER)) || kill -KILL "$PPID"
@@ -64,14 +64,14 @@ pub fn histories(stand: &mut Stand) -> Result<String> {
 
     // A change that removes fields is killed after its apply, resumed, and rolled back.
     let owner = ["--accept", "other-owner"];
-    both.run(&three, &owner, 2, None)?;
+    both.run(&three, &owner, 1, None)?;
     both.run(&three, &owner, 0, Some(0))?;
     let fields = fields(both.world.get("statefulset.apps/orders-kafka").context("the brokers")?);
     ensure!(fields.contains("example.com/other") && !fields.contains("GONE") && !fields.contains("a"), "{fields:?}");
     both.run(&three, &[&owner[..], &["--rollback"]].concat(), 0, Some(0))?;
 
     // More brokers, killed when the Job has started, and abandoned for fewer.
-    both.run(&four, &owner, 4, None)?;
+    both.run(&four, &owner, 2, None)?;
     both.run(&three, &owner, 0, Some(0))?;
     Ok(format!("the cluster in memory agrees with the API server after each of {} runs", both.steps))
 }

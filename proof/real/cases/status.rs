@@ -218,5 +218,5 @@ fn measure(cluster: &Cluster) -> Result<(String, usize)> {
     let text =
         format!("{:.0} ms, {:.1} times the {:.0} ms of get and exec", own * 1e3, own / yardstick, yardstick * 1e3);
     eprintln!("{text}");
-    Ok((text, said.errors.lines().count()))
+    Ok((text, said.errors.matches("+ kubectl ").count()))
 }

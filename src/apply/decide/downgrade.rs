@@ -20,6 +20,7 @@ use crate::cluster::ObjectRef;
 use crate::manifest::Object;
 use crate::model::part::version::{PlatformVersion, metadata_line};
 use crate::model::resolved::{STAGE_LABEL, of_kafka};
+use crate::observe::live::Workload;
 use crate::observe::{MetadataLevel, pod};
 
 const VERSION: &str = "app.kubernetes.io/version";
@@ -98,9 +99,7 @@ pub fn of_stages<'s>(
 pub fn awaited_in_vain(route: &Route, snapshot: &Snapshot) -> Option<ObjectRef> {
     let older_in = |stage: &StageRun| Vec::from_iter(older(stage.wanted(), snapshot.workloads()).map(ObjectRef::of));
     let (first, last) = (older_in(route.stages().next()?), older_in(route.stages().next_back()?));
-    let is_down = |set: &Value| {
-        set["status"]["readyReplicas"].as_u64().unwrap_or(0) * 2 <= set["spec"]["replicas"].as_u64().unwrap_or(1)
-    };
+    let is_down = |set: &Value| Workload(set).ready_replicas() * 2 <= Workload(set).wanted_replicas();
     let has_pods = |set: &&Value| set["spec"]["replicas"] != 0;
     last.into_iter().find(|name| !first.contains(name) && snapshot.find(name).filter(has_pods).is_some_and(is_down))
 }

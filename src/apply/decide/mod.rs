@@ -47,7 +47,7 @@ pub(super) use interference::interference;
 pub(crate) use review::{Change, review};
 pub(super) use route::{Ending, Route, Task};
 pub(crate) use staging::{Sides, Stages};
-pub(super) use steps::{BeforePod, Step, has_ended, lacks_claim};
+pub(super) use steps::{BeforePod, Step, lacks_claim};
 
 /// What the user asks for.
 pub(crate) enum Goal {

@@ -9,9 +9,9 @@ use kube_verdict::diff::Risk;
 use serde_json::Value;
 
 use super::downgrade::is_decided_by_kafka;
+use super::pvcs;
 use super::route::StageRun;
 use super::staging::JOBS_WITHOUT_RETURN;
-use super::{has_ended, pvcs};
 use crate::apply::look::Snapshot;
 use crate::apply::look::inventory::{Inventory, is_node_set, label, values_of};
 use crate::apply::store::record::Record;
@@ -21,6 +21,7 @@ use crate::change::risks::RiskName;
 use crate::cluster::ObjectRef;
 use crate::manifest::json::text;
 use crate::model::resolved::STAGE_LABEL;
+use crate::observe::live::Job;
 use crate::observe::owner;
 use crate::plan::format::{Action, RESTORED_FROM, fingerprint, revision};
 use crate::plan::{Transition, of_id};
@@ -89,7 +90,7 @@ impl<'s> Situation<'s> {
         let jobs = values_of(self.stage.wanted()).filter(|job| label(job, STAGE_LABEL).is_some_and(is_applied));
         let mut live =
             jobs.filter(|job| job["kind"] == "Job").filter_map(|job| self.inventory.get(&ObjectRef::of(job)));
-        self.stage.has_begun && live.any(|job| !has_ended(job))
+        self.stage.has_begun && live.any(|job| !Job(job).has_ended())
     }
 
     /// Returns the risks of the change that the plan does not know.

@@ -17,7 +17,8 @@ use crate::cluster::{Cascade, ObjectRef};
 use crate::manifest::json::text;
 use crate::manifest::{Object, is_carried_values, keep_marks};
 use crate::model::resolved::STAGE_LABEL;
-use crate::observe::rollout::{has, has_succeeded, is_observed, pods_of};
+use crate::observe::live::{Job, Workload};
+use crate::observe::rollout::pods_of;
 use crate::plan::format::{Action, Check};
 use crate::plan::{of_id, stage_of};
 
@@ -80,15 +81,14 @@ impl Step {
     pub fn is_empty(&self) -> bool {
         match self {
             Step::Remove(names, _) | Step::Prune(names) | Step::Wait(names, _) => names.is_empty(),
-            Step::Create(objects) | Step::AnnounceStop(objects) | Step::WaitUntilGone(objects) => objects.is_empty(),
+            Step::Apply(objects)
+            | Step::Create(objects)
+            | Step::AnnounceStop(objects)
+            | Step::WaitUntilGone(objects) => objects.is_empty(),
             Step::MarkPvcs(patches) => patches.is_empty(),
             _ => false,
         }
     }
-}
-
-pub fn has_ended(job: &Value) -> bool {
-    has(job, "Complete") || has(job, "Failed")
 }
 
 /// True if a pod has no volume for one of the claim templates of its StatefulSet.
@@ -181,7 +181,7 @@ pub fn settled(situation: &Situation) -> BTreeSet<ObjectRef> {
             && !situation.replacements.contains(name)
             && label(manifest, STAGE_LABEL).is_none();
         inventory.get(name).filter(|_| stays).is_some_and(|live| {
-            let is_at_rest = !is_deleted(live) && (!name.is_job() || has_succeeded(live));
+            let is_at_rest = !is_deleted(live) && (!name.is_job() || Job(live).has_succeeded());
             is_at_rest && has_manifest(live, &with_marks(manifest, situation), &inventory.mode)
         })
     };
@@ -218,8 +218,7 @@ pub fn rehearsal(situation: &Situation) -> Step {
 /// Waits for nodes that still roll for a change of another tool or plan, unless this stage changes them again.
 pub fn earlier_rollouts(situation: &Situation) -> Option<Step> {
     let is_rolling = |set: &Value| {
-        !is_observed(set)
-            || set["status"]["updatedReplicas"].as_u64().unwrap_or(0) < set["status"]["replicas"].as_u64().unwrap_or(0)
+        !Workload(set).is_observed() || Workload(set).updated_replicas() < Workload(set).existing_replicas()
     };
     let unchanged = situation.transition.diff.outcomes.iter().filter(|outcome| outcome.status == Status::Unchanged);
     let sets = unchanged.filter_map(|outcome| situation.inventory.get(&of_id(&outcome.id)));
@@ -279,7 +278,7 @@ pub fn of_action(
             let now = || values_of(stage.wanted()).filter(|object| !has_label(object, &later));
             // Kubernetes would not run them again.
             let has_failed =
-                |name: &ObjectRef| name.is_job() && inventory.get(name).is_some_and(|job| has(job, "Failed"));
+                |name: &ObjectRef| name.is_job() && inventory.get(name).is_some_and(|job| Job(job).has_failed());
             let mut steps = removal(now().map(ObjectRef::of).filter(has_failed).collect(), Cascade::Background);
             let differing = now().filter(|object| !settled.contains(&ObjectRef::of(object)));
             steps.push(Step::Apply(differing.map(|object| with_marks(object, situation)).collect()));

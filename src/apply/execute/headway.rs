@@ -8,10 +8,10 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use super::uid;
 use crate::apply::look::Connection;
 use crate::cluster::{Logs, at_once};
 use crate::observe::health::kafka::LOG_SIZE;
+use crate::observe::live::uid;
 use crate::observe::log::{loaded, recovered_segment};
 use crate::observe::rollout::pods_of;
 use crate::observe::{self, Fact, Observation, pod, roll};

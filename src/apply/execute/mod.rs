@@ -2,29 +2,29 @@
 //!
 //! Before each step that writes, it passes a [`Gate`], at which the run looks again. It keeps the snapshot of the decision up to
 //! date with its own writes, so that the run can tell them from those of others, and deletes only the UIDs that it has there.
+//! It passes the gate again if an outage has delayed the look, and before it repeats a write.
 
 mod headway;
 mod pods;
 mod wait;
 
 use std::cell::Cell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kube_verdict::text::Quantity;
 use serde_json::{Value, json};
 
-use super::decide::{BeforePod, Decision, Step, has_ended};
-use super::look::fields::{Manifests, handed_over};
+use super::decide::{BeforePod, Decision, Step};
+use super::look::Snapshot;
+use super::look::fields::{Manifests, handed_over, has_manifest};
 use super::look::inventory::is_deleted;
-use super::look::{Snapshot, unless_forbidden};
 use super::session::Session;
 use super::store::Store;
 use super::store::revisions::History;
 use super::{Error, Result, listed, shortened};
-use crate::cluster::{ApplyMode, Cascade, ErrorKind, ObjectRef, Patch, references};
-use crate::manifest::json::text;
+use crate::cluster::{self, ApplyMode, Attempt, Cascade, ErrorKind, ObjectRef, Patch, references};
 use crate::observe::history::Outcome;
-use crate::observe::rollout::has;
+use crate::observe::live::{Job, Pod, Pvc, uid};
 use wait::Waiter;
 
 /// What has to hold before a step. Each gate includes those above it.
@@ -49,6 +49,8 @@ pub struct Executor<'e, 's, 'h> {
     history: &'e mut History<'h>,
     expected: Snapshot,
     guard: &'e mut Guard<'e>,
+    /// The workloads that have been deleted without their pods, and are still to be applied.
+    orphaned: Vec<ObjectRef>,
 }
 
 impl<'e, 's, 'h> Executor<'e, 's, 'h> {
@@ -60,19 +62,52 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         expected: Snapshot,
         guard: &'e mut Guard<'e>,
     ) -> Executor<'e, 's, 'h> {
-        Executor { session, store, history, expected, guard }
+        Executor { session, store, history, expected, guard, orphaned: Vec::new() }
     }
 
     pub fn run(&mut self, decision: &Decision) -> Result<()> {
         let waiter = Waiter { session: self.session, way_back: Cell::new(decision.way_back.as_deref()) };
         for step in &decision.steps {
-            gate(step).map_or_else(|| self.session.hold(), |gate| (self.guard)(&self.expected, gate))?;
-            if let Some(state) = state_during(step) {
-                self.session.if_interrupted(&state, "continues");
+            match gate(step) {
+                Some(gate) => self.pass(gate)?,
+                None => self.session.hold()?,
             }
+            if let Step::Remove(names, Cascade::Orphan) = step {
+                self.orphaned.extend_from_slice(names);
+            }
+            self.note_state(step);
             self.execute(step, decision, &waiter)?;
+            if let Step::Apply(_) = step {
+                self.orphaned.clear();
+                self.note_state(step);
+            }
         }
         Ok(())
+    }
+
+    fn note_state(&self, step: &Step) {
+        if !self.orphaned.is_empty() {
+            let state = format!(
+                "{} may already be deleted; its pods keep running, but Kubernetes will not replace a pod that is lost",
+                listed(&self.orphaned)
+            );
+            self.session.if_interrupted(&state, "continues");
+        } else if let Some(state) = state_during(step) {
+            self.session.if_interrupted(&state, "continues");
+        }
+    }
+
+    fn pass(&mut self, gate: Gate) -> Result<()> {
+        const MOST_LOOKS: usize = 10;
+        for _ in 0..MOST_LOOKS {
+            let is_stale = self.session.begin_look();
+            (self.guard)(&self.expected, gate)?;
+            if !is_stale() {
+                return Ok(());
+            }
+        }
+        Err(cluster::Error::new(ErrorKind::Unavailable, "the API server fails too often for one look at the platform")
+            .into())
     }
 
     fn execute(&mut self, step: &Step, decision: &Decision, waiter: &Waiter) -> Result<()> {
@@ -84,7 +119,12 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::SaveRecord(record) => self.store.save((**record).clone())?,
             Step::BeginRevision { is_installation, passed } => self.history.begin(*is_installation, passed)?,
             Step::CompleteRevision => self.history.end(Outcome::Complete),
-            Step::HandOver { before, after } => self.hand_over(Manifests { before: before.as_ref(), after }, mode)?,
+            Step::HandOver { before, after } => {
+                // Each try reads the object again.
+                self.session
+                    .patience()
+                    .repeat(|_| self.hand_over(Manifests { before: before.as_ref(), after }, mode))?;
+            }
             Step::Rehearse { applied, created } => {
                 kubectl.apply(namespace, &Vec::from_iter(applied), &ApplyMode { is_dry_run: true, ..mode.clone() })?;
                 // The server validates and admits an object before it finds that the name is taken.
@@ -100,34 +140,32 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
                 let verdict = self.run_job(job, objects, mode, waiter);
                 self.session.confirm_lock().and_then(|()| self.prune(&names)).and(verdict)?;
             }
-            Step::PatchPvcs(names, patch) => self.patch_pvcs(names, patch).and_then(|()| waiter.for_pvcs(names))?,
+            Step::PatchPvcs(names, patch) => {
+                names.iter().try_for_each(|name| self.patch_pvc(name, patch))?;
+                waiter.for_pvcs(names)?;
+            }
             Step::MarkPvcs(patches) => {
                 for (name, patch) in patches {
-                    self.session.confirm_lock()?;
-                    match unless_forbidden(kubectl.patch(namespace, name, &Patch::Merge(patch.clone()))) {
-                        Err(Error::Kubectl(error)) if error.kind == ErrorKind::NotFound => {}
-                        result => drop(result?),
-                    }
+                    mark(self.session, name, patch)?;
                 }
             }
             Step::Remove(names, cascade) => waiter.until_gone(&self.delete(names, *cascade)?)?,
             Step::Prune(names) => self.prune(names)?,
-            Step::Create(objects) => kubectl.create(namespace, &Vec::from_iter(objects), false)?,
-            Step::Apply(objects) => self.apply(objects, mode)?,
+            Step::Create(objects) => self.session.writer().create(&Vec::from_iter(objects))?,
+            Step::Apply(objects) => self.apply(objects, mode, Gate::Restarts)?,
             Step::ReplacePods(set, check) => pods::replace(waiter, set, check.as_ref(), &mut |pod| {
-                if let Some(BeforePod::Job(job)) = check.as_ref().filter(|_| has(pod, "Ready")) {
+                if let Some(BeforePod::Job(job)) = check.as_ref().filter(|_| Pod(pod).reports_ready()) {
                     self.execute(job, decision, waiter)?;
                 }
-                (self.guard)(&self.expected, Gate::Pod(pod))
+                self.pass(Gate::Pod(pod))
             })?,
-            Step::Restart(pods) => {
-                pods::restart(waiter, pods, &mut |pod| (self.guard)(&self.expected, Gate::Pod(pod)))?
-            }
+            Step::Restart(pods) => pods::restart(waiter, pods, &mut |pod| self.pass(Gate::Pod(pod)))?,
             Step::AnnounceStop(pods) => pods::announce_stop(self.session, pods)?,
-            Step::Wait(names, needs_all) => waiter.for_rollouts(names, *needs_all, &mut |job| {
-                let Some(manifest) = decision.applied(job) else { return Ok(false) };
-                (self.guard)(&self.expected, Gate::Objects)?;
-                self.start_job(job, std::slice::from_ref(manifest), mode, waiter).map(|()| true)
+            Step::Wait(names, needs_all) => waiter.for_rollouts(names, self.seen_jobs(), *needs_all, &mut |job| {
+                let Some(manifest) = decision.applied(job) else { return Ok(None) };
+                self.pass(Gate::Objects)?;
+                self.start_job(job, std::slice::from_ref(manifest), mode, waiter)
+                    .map(|()| self.expected.find(job).cloned())
             })?,
             Step::WaitUntilGone(pods) => waiter.until_gone(pods)?,
             // Its gate is all that it does.
@@ -136,40 +174,82 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         Ok(())
     }
 
-    fn apply(&mut self, objects: &[Value], mode: &ApplyMode) -> Result<()> {
-        let cluster = &self.session.cluster;
-        self.expected.replace(cluster.kubectl.apply_and_read(&cluster.namespace, &Vec::from_iter(objects), mode)?);
-        Ok(())
+    /// Applies manifests. Before it applies any of them a second time, it reads them back, and passes `gate`.
+    fn apply(&mut self, manifests: &[Value], mode: &ApplyMode, gate: Gate) -> Result<()> {
+        let session @ Session { cluster, .. } = self.session;
+        let mut pending = Vec::from_iter(manifests);
+        session.patience().repeat(|attempt| {
+            if attempt == Attempt::Repeated {
+                pending = self.unapplied(&pending, mode)?;
+                if !pending.is_empty() {
+                    self.pass(gate)?;
+                }
+            }
+            self.expected.replace(cluster.kubectl.apply_and_read(&cluster.namespace, &pending, mode)?);
+            Ok(())
+        })
+    }
+
+    /// Returns the manifests that an apply is not known to have reached. The run expects the others as they are now.
+    fn unapplied<'m>(&mut self, manifests: &[&'m Value], mode: &ApplyMode) -> Result<Vec<&'m Value>> {
+        let mut live = by_name(self.session.cluster.get(&references(manifests))?);
+        let before = BTreeMap::from_iter(self.expected.all().map(|object| (ObjectRef::of(object), object)));
+        let (mut applied, mut unapplied) = (Vec::new(), Vec::new());
+        for &manifest in manifests {
+            let name = ObjectRef::of(manifest);
+            // If the manifest only removes fields, the object had all of its fields before.
+            let had_manifest = before.get(&name).is_some_and(|old| has_manifest(old, manifest, mode));
+            match live.remove(&name) {
+                Some(object) if has_manifest(&object, manifest, mode) && !had_manifest => applied.push(object),
+                _ => unapplied.push(manifest),
+            }
+        }
+        self.expected.replace(applied);
+        Ok(unapplied)
+    }
+
+    fn seen_jobs(&self) -> BTreeMap<ObjectRef, Value> {
+        by_name(self.expected.objects.iter().filter(|object| object["kind"] == "Job").cloned())
     }
 
     fn run_job(&mut self, job: &ObjectRef, objects: &[Value], mode: &ApplyMode, waiter: &Waiter) -> Result<()> {
         self.start_job(job, objects, mode, waiter)?;
-        waiter.for_rollouts(std::slice::from_ref(job), true, &mut |_| Ok(false))
+        waiter.for_rollouts(std::slice::from_ref(job), self.seen_jobs(), true, &mut |_| Ok(None))
     }
 
     fn start_job(&mut self, job: &ObjectRef, objects: &[Value], mode: &ApplyMode, waiter: &Waiter) -> Result<()> {
         let job = std::slice::from_ref(job);
+        let is_stale = self.session.begin_look();
         let live = self.session.cluster.get(job)?;
+        if is_stale() {
+            self.pass(Gate::Objects)?;
+        }
         // One that still runs is that of a run that was killed.
-        if live.iter().any(|live| has_ended(live) || is_deleted(live)) {
+        if live.iter().any(|live| Job(live).has_ended() || is_deleted(live)) {
             self.expected.replace(live);
             waiter.until_gone(&self.delete(job, Cascade::Background)?)?;
-            (self.guard)(&self.expected, Gate::Objects)?;
+            self.pass(Gate::Objects)?;
         }
-        self.apply(objects, mode)
+        self.apply(objects, mode, Gate::Objects)
     }
 
     /// Starts to delete those of the objects that the run has seen, and returns them.
     fn delete(&mut self, names: &[ObjectRef], cascade: Cascade) -> Result<Vec<Value>> {
-        let seen = self.expected.take(names);
-        delete(self.session, &Vec::from_iter(&seen), cascade).map(|()| seen)
+        let (session, wanted) = (self.session, BTreeSet::from_iter(names));
+        let seen = Vec::from_iter(self.expected.all().filter(|live| wanted.contains(&ObjectRef::of(live))).cloned());
+        let result = session.writer().delete(&Vec::from_iter(&seen), cascade, &mut |pending| {
+            let pending = BTreeSet::from_iter(references(pending));
+            self.expected.take(&Vec::from_iter(names.iter().filter(|name| !pending.contains(name)).cloned()));
+            self.pass(if cascade == Cascade::Orphan { Gate::Restarts } else { Gate::Objects })
+        });
+        self.expected.take(names);
+        result.map(|()| seen).map_err(|error| failed_deletion(session, error))
     }
 
     /// The record keeps the objects until this has succeeded. An exit code of kubectl is no result.
     fn prune(&mut self, names: &[ObjectRef]) -> Result<()> {
         let seen = self.delete(names, Cascade::Background)?;
-        let left = still_there(self.session, &seen)?;
-        match references(&Vec::from_iter(left.iter().filter(|live| !is_deleted(live))))[..] {
+        match references(&self.session.writer().undeleted(&Vec::from_iter(&seen))?)[..] {
             [] => Ok(()),
             ref names => Err(Error::Stopped(format!(
                 "kubectl has reported success, but {} is not being deleted; see what `kubectl delete` does here, and {}",
@@ -198,31 +278,49 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         }
     }
 
-    fn patch_pvcs(&self, names: &[ObjectRef], patch: &Value) -> Result<()> {
-        let size = |claim: &Value| Quantity::parse(text(claim, "/spec/resources/requests/storage"));
-        let cluster = &self.session.cluster;
-        for claim in cluster.get(names)? {
-            let mut own = patch.clone();
+    /// Each try reads the PVC again, so that it never lowers a request.
+    fn patch_pvc(&mut self, name: &ObjectRef, patch: &Value) -> Result<()> {
+        let size = |claim: &Value| Quantity::parse(Pvc(claim).requested_size());
+        let session @ Session { cluster, .. } = self.session;
+        session.patience().repeat(|attempt| {
+            if attempt == Attempt::Repeated {
+                self.pass(Gate::Objects)?;
+            }
+            let Some(claim) = cluster.get(std::slice::from_ref(name))?.pop() else { return Ok(()) };
+            let mut needed = patch.clone();
             // Somebody may have grown it further by hand.
-            if let Some(fields) = own.as_object_mut().filter(|_| size(&claim) >= size(patch)) {
+            if size(&claim) >= size(patch)
+                && let Some(fields) = needed.as_object_mut()
+            {
                 fields.shift_remove("spec");
             }
-            self.session.confirm_lock()?;
-            cluster.kubectl.patch(&cluster.namespace, &ObjectRef::of(&claim), &Patch::Merge(own))?;
-        }
-        Ok(())
+            session.confirm_lock()?;
+            Ok(cluster.kubectl.patch(&cluster.namespace, name, &Patch::Merge(needed))?)
+        })
     }
 }
 
-/// Starts to delete objects, each only if it still has its UID.
-fn delete(session: &Session, seen: &[&Value], cascade: Cascade) -> Result<()> {
-    let cluster = &session.cluster;
-    cluster.kubectl.delete_seen(&cluster.namespace, seen, cascade).map_err(|error| match error.kind {
-        ErrorKind::Conflict => {
+fn by_name(objects: impl IntoIterator<Item = Value>) -> BTreeMap<ObjectRef, Value> {
+    objects.into_iter().map(|object| (ObjectRef::of(&object), object)).collect()
+}
+
+/// Merges a patch that the run can do without into an object, if that exists and the user may.
+fn mark(session: &Session, name: &ObjectRef, patch: &Value) -> Result<()> {
+    session.confirm_lock()?;
+    match session.writer().merge(name, patch) {
+        Err(Error::Kubectl(error)) if [ErrorKind::NotFound, ErrorKind::Forbidden].contains(&error.kind) => Ok(()),
+        result => result,
+    }
+}
+
+/// An object with another UID is a reason to stop, and no failure of the cluster.
+fn failed_deletion(session: &Session, error: Error) -> Error {
+    match error {
+        Error::Kubectl(error) if error.kind == ErrorKind::Conflict => {
             Error::Stopped(format!("{error}, so it stays; {} to review the steps again", session.options.repeat()))
         }
-        _ => error.into(),
-    })
+        error => error,
+    }
 }
 
 /// Returns the live objects that have the UID of one of `seen`.
@@ -231,10 +329,6 @@ fn still_there(session: &Session, seen: &[Value]) -> Result<Vec<Value>> {
     let mut live = session.cluster.get(&references(&Vec::from_iter(seen)))?;
     live.retain(|object| uids.contains(uid(object)));
     Ok(live)
-}
-
-fn uid(object: &Value) -> &str {
-    text(object, "/metadata/uid")
 }
 
 /// `None` for a step that only reads, writes the record, or passes a gate for each object.
@@ -272,10 +366,6 @@ fn state_during(step: &Step) -> Option<String> {
         Step::Wait(names, _) => {
             Some(format!("Kubernetes goes on with {}, but no later step will start", shortened(names)))
         }
-        Step::Remove(names, Cascade::Orphan) => Some(format!(
-            "{} may already be deleted; its pods keep running, but Kubernetes will not replace a pod that is lost",
-            listed(names)
-        )),
         Step::Remove(names, Cascade::Background) => Some(format!("Kubernetes goes on deleting {}", shortened(names))),
         Step::ReplacePods(set, _) => {
             Some(format!("some pods of {set} have not been replaced yet, and Kubernetes will not replace them"))

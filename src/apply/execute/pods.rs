@@ -18,15 +18,16 @@ use serde_json::{Value, json};
 
 use super::headway::Headway;
 use super::wait::{FOLLOW, Look, PAUSE, Waiter, short};
-use super::{delete, uid};
+use super::{failed_deletion, mark};
 use crate::apply::decide::{BeforePod, lacks_claim};
 use crate::apply::look::inventory::{is_deleted, label};
 use crate::apply::session::Session;
 use crate::apply::{Error, Result};
-use crate::cluster::{Cascade, ErrorKind, Exec, ObjectRef, Patch, Query};
+use crate::cluster::{self, Cascade, ErrorKind, Exec, ObjectRef, Query};
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
-use crate::observe::rollout::{Rollout, has, is_observed, pods_of};
+use crate::observe::live::{Pod, Workload, uid};
+use crate::observe::rollout::{Rollout, pods_of};
 use crate::observe::{self, Fact, pod, reason, roll};
 
 /// The preStop hooks of pools take turns by the clock. That is not needed while one run with the lock stops all pods. The hook
@@ -45,6 +46,8 @@ const NOTICE: Duration = Duration::from_secs(12);
 const LEAD_SECONDS: i64 = 40;
 /// If the run is killed before it stops the nodes, their hooks protect them again after so many seconds.
 const STOP_SECONDS: i64 = 120;
+
+const LOOKS_AGAIN: &str = "the API server was away during the checks, so they are repeated";
 
 /// Fails if a pod would not come back with all that it has.
 type MayStop<'m> = dyn FnMut(&Value) -> Result<()> + 'm;
@@ -66,6 +69,7 @@ pub fn restart(waiter: &Waiter, chosen: &[Value], may_stop: &mut MayStop) -> Res
                 return Ok(Look::Waiting { state: format!("{} {}", remaining.len(), headway.steps), again: AGAIN });
             }
         }
+        let is_stale = session.begin_look();
         let gone = || Error::Stopped(format!("somebody has removed the platform {}", cluster.platform));
         let observation = observe::read(cluster.kubectl, &cluster.namespace, &cluster.platform, observe::Depth::Pods)?
             .ok_or_else(gone)?;
@@ -84,7 +88,9 @@ pub fn restart(waiter: &Waiter, chosen: &[Value], may_stop: &mut MayStop) -> Res
             Rollout { done, total, text: format!("{done} of {total} restarted"), is_complete, has_failed: false };
         if let Some(next) = pods.first().filter(|_| reason.is_none()) {
             may_stop(next)?;
-            if stopper.stop(next)? {
+            if is_stale() {
+                reason = Some(LOOKS_AGAIN.to_owned());
+            } else if stopper.stop(next)? {
                 remaining.remove(uid(next));
                 (stopped, advance) = (Some((*next).clone()), None);
             } else {
@@ -121,27 +127,25 @@ struct Stopper<'s> {
 impl Stopper<'_> {
     /// Returns false if the pod's disruption budget holds it back for now.
     fn stop(&mut self, pod: &Value) -> Result<bool> {
-        let Session { cluster, console, .. } = self.session;
+        let session @ Session { cluster, console, .. } = self.session;
         let state = format!("Kubernetes replaces {}, and no further pod stops", pod::name(pod));
+        let is_stale = session.begin_look();
         match (self.may_evict && pod::is_ready(pod)).then(|| cluster.kubectl.evict(&cluster.namespace, pod)) {
+            None => delete(session, pod)?,
             Some(Ok(true)) => {}
-            Some(Ok(false)) if !self.is_never_evicted(pod) => return Ok(false),
-            Some(Err(error)) if error.kind == ErrorKind::Unavailable && !self.is_never_evicted(pod) => {
-                return Err(error.into());
+            Some(Err(error)) if error.kind == ErrorKind::Forbidden => {
+                console.say("not checked: whether a drain stops other pods, because you may not create pods/eviction");
+                self.may_evict = false;
+                delete(session, pod)?;
             }
-            other => {
-                if other.is_some_and(|result| result.is_err_and(|error| error.kind == ErrorKind::Forbidden)) {
-                    console
-                        .say("not checked: whether a drain stops other pods, because you may not create pods/eviction");
-                    self.may_evict = false;
-                }
-                delete(self.session, &[pod], Cascade::Background)?;
-            }
+            Some(_) if self.is_never_evicted(pod) && !is_stale() => delete(session, pod)?,
+            Some(Ok(false)) => return Ok(false),
+            Some(Err(error)) => unless_stopped(session, pod, error)?,
         }
         console.say(format!("  stopping {}", pod::name(pod)));
         self.session.if_interrupted(&state, "starts again with the first pod");
         // A pod that was not Ready has not passed the checks, so it waits for its turn.
-        if pod::component(pod) == "kafka" && pod::is_ready(pod) {
+        if pod::component(pod) == "kafka" && pod::is_ready(pod) && !is_stale() {
             tell_hook(self.session, pod, END_TURNS);
         }
         Ok(true)
@@ -155,29 +159,42 @@ impl Stopper<'_> {
     }
 }
 
-/// Shortens the preStop hook of a broker. If this fails, the pod only waits longer.
+fn delete(session: &Session, pod: &Value) -> Result<()> {
+    let cluster = &session.cluster;
+    let result = cluster.kubectl.delete_seen(&cluster.namespace, &[pod], Cascade::Background);
+    result.or_else(|error| unless_stopped(session, pod, error))
+}
+
+/// Reads a pod back after a call that should have stopped it. If it still runs after an outage, the wait begins its turn again,
+/// so that all checks come before the next try.
+fn unless_stopped(session: &Session, pod: &Value, error: cluster::Error) -> Result<()> {
+    let may_have_stopped = matches!(error.kind, ErrorKind::Unavailable | ErrorKind::NotFound);
+    if may_have_stopped && session.writer().undeleted(&[pod])?.is_empty() {
+        return Ok(());
+    }
+    Err(failed_deletion(session, error.into()))
+}
+
+/// Shortens the preStop hook of a broker. If this fails, the pod only waits longer. After an outage it must not run, because it
+/// could reach the pod's successor, which has the same name.
 fn tell_hook(session: &Session, pod: &Value, script: &str) {
     let (container, timeout) = (pod::main(pod)["name"].as_str(), Duration::from_secs(10));
     let (namespace, pod) = (session.cluster.namespace.as_str(), pod::name(pod));
-    let _ = session.cluster.kubectl.exec(&Exec { namespace, pod, container, script, arguments: &[], timeout });
+    let _ = session.writer().kubectl.once().exec(&Exec { namespace, pod, container, script, arguments: &[], timeout });
 }
 
 /// Writes the files that stopping.sh reads. A changed pod makes its kubelet fetch the ConfigMap at once.
 pub fn announce_stop(session: &Session, pods: &[Value]) -> Result<()> {
-    let Session { cluster, host, .. } = session;
+    let host = session.host;
     let volumes = pods.iter().flat_map(|pod| items(&pod["spec"], "volumes")).filter(|volume| volume["name"] == "live");
     let maps: BTreeSet<&str> = volumes.filter_map(|volume| volume["configMap"]["name"].as_str()).collect();
     let second = host.unix_time() + LEAD_SECONDS;
     let files = json!({ "data": { "stop-at": second.to_string(), "stop-until": (second + STOP_SECONDS).to_string() } });
-    let mark = json!({ "metadata": { "annotations": { "cpgen.dev/stop-at": second.to_string() } } });
+    let annotation = json!({ "metadata": { "annotations": { "cpgen.dev/stop-at": second.to_string() } } });
     let maps = maps.into_iter().map(|name| (ObjectRef::new("", "ConfigMap", name), &files));
-    for (name, patch) in maps.chain(pods.iter().map(|pod| (ObjectRef::of(pod), &mark))) {
-        session.confirm_lock()?;
-        match cluster.kubectl.patch(&cluster.namespace, &name, &Patch::Merge(patch.clone())) {
-            // The hooks then wait until their time limit.
-            Err(error) if [ErrorKind::NotFound, ErrorKind::Forbidden].contains(&error.kind) => {}
-            result => result?,
-        }
+    for (name, patch) in maps.chain(pods.iter().map(|pod| (ObjectRef::of(pod), &annotation))) {
+        // Without it, the hooks wait until their time limit.
+        mark(session, &name, patch)?;
     }
     host.sleep(NOTICE);
     Ok(())
@@ -188,12 +205,14 @@ pub fn announce_stop(session: &Session, pods: &[Value]) -> Result<()> {
 pub fn replace(waiter: &Waiter, name: &ObjectRef, check: Option<&BeforePod>, may_stop: &mut MayStop) -> Result<()> {
     let session @ Session { cluster, console, .. } = waiter.session;
     let mut stable_since: Option<Duration> = None;
+    let mut has_gap = session.begin_look();
     let (mut why, mut headway, mut deleted) = (String::new(), Headway::default(), 0);
     waiter.until(Some(&cluster.query(&["statefulset.apps"])), |turn| {
+        let is_stale = session.begin_look();
         let Some(set) = cluster.get(std::slice::from_ref(name))?.pop() else {
             return Ok(Look::Complete);
         };
-        let Some(revision) = set["status"]["updateRevision"].as_str().filter(|_| is_observed(&set)) else {
+        let Some(revision) = Workload(&set).update_revision() else {
             return Ok(Look::Waiting { state: "starting".to_owned(), again: PAUSE });
         };
         // The pods of a takeover lack the label of the platform.
@@ -203,8 +222,12 @@ pub fn replace(waiter: &Waiter, name: &ObjectRef, check: Option<&BeforePod>, may
         });
         let pods = cluster.list(&query)?;
         let (old, is_stable) = old_pods(&set, revision, &pods);
-        stable_since = is_stable.then(|| stable_since.unwrap_or(turn.waited));
-        let total = set["spec"]["replicas"].as_u64().unwrap_or(1);
+        // Nobody knows whether the pods have stayed available during an outage.
+        stable_since = (is_stable && !has_gap()).then(|| stable_since.unwrap_or(turn.waited));
+        if stable_since.is_none() {
+            has_gap = session.begin_look();
+        }
+        let total = Workload(&set).wanted_replicas();
         let (done, is_complete) = (total.saturating_sub(old.len() as u64), old.is_empty() && is_stable);
         let rollout =
             Rollout { done, total, text: format!("{done} of {total} replaced"), is_complete, has_failed: false };
@@ -214,12 +237,13 @@ pub fn replace(waiter: &Waiter, name: &ObjectRef, check: Option<&BeforePod>, may
             let advance = headway.of_objects(cluster, &[&set], &pods, turn.waited).pop().flatten();
             why = advance.unwrap_or_else(|| reason(cluster.kubectl, &set, &pods, &waiter.warnings()));
         }
-        let settled = Duration::from_secs(set["spec"]["minReadySeconds"].as_u64().unwrap_or(0));
+        let settled = Workload(&set).min_ready_time();
         // No watch reports on a StatefulSet of another program.
-        let longest = if label(&set, PLATFORM_LABEL).is_some() { FOLLOW } else { AGAIN };
+        let longest = if label(&set, PLATFORM_LABEL).is_some() && !is_stable { FOLLOW } else { AGAIN };
         let mut again = stable_since.map_or(longest, |since| (since + settled).saturating_sub(turn.waited));
         let next = old.first().filter(|_| again.is_zero());
-        if let Some(next) = next.filter(|next| matches!(check, Some(BeforePod::Ensemble)) && has(next, "Ready")) {
+        if let Some(next) = next.filter(|next| matches!(check, Some(BeforePod::Ensemble)) && Pod(next).reports_ready())
+        {
             match observe::ensemble_obstacle(cluster.kubectl, &cluster.namespace, next, &pods_of(&set, &pods)) {
                 Fact::Known(obstacle) => why = obstacle.unwrap_or_default(),
                 Fact::Unknown(reason) => {
@@ -234,10 +258,13 @@ pub fn replace(waiter: &Waiter, name: &ObjectRef, check: Option<&BeforePod>, may
         console.show(&short(name), &rollout, &why);
         if let Some(next) = next.filter(|_| why.is_empty()) {
             may_stop(next)?;
-            // A call that fails may still have deleted the pod.
+            if is_stale() {
+                console.show(&short(name), &rollout, LOOKS_AGAIN);
+                return Ok(Look::Waiting { state: format!("{done} {deleted} {}", headway.steps), again: AGAIN });
+            }
+            delete(session, next)?;
             (stable_since, again, deleted) = (None, longest, deleted + 1);
-            delete(session, &[next], Cascade::Background)?;
-            if matches!(check, Some(BeforePod::Job(_))) && pod::component(next) == "kafka" {
+            if matches!(check, Some(BeforePod::Job(_))) && pod::component(next) == "kafka" && !is_stale() {
                 tell_hook(session, next, END_WAIT);
             }
         } else if next.is_some() {
@@ -254,14 +281,14 @@ pub fn replace(waiter: &Waiter, name: &ObjectRef, check: Option<&BeforePod>, may
 /// Returns the pods to replace in their order, and whether the first may go now: all others are up.
 fn old_pods<'v>(set: &Value, revision: &str, pods: &'v [Value]) -> (Vec<&'v Value>, bool) {
     let own = pods_of(set, pods);
-    let is_manual = set["spec"]["updateStrategy"]["type"] == "OnDelete";
+    let is_manual = Workload(set).updates_on_delete();
     let is_old =
         |pod: &&Value| lacks_claim(set, pod) || is_manual && label(pod, "controller-revision-hash") != Some(revision);
     let mut old: Vec<&Value> = own.iter().copied().filter(is_old).collect();
     // One that is down goes first. The controller makes new pods only in the order of their ordinals.
-    old.sort_by_key(|pod| (has(pod, "Ready"), text(pod, "/metadata/name").len(), text(pod, "/metadata/name")));
+    old.sort_by_key(|pod| (Pod(pod).reports_ready(), text(pod, "/metadata/name").len(), text(pod, "/metadata/name")));
     let is_next = |pod: &Value| old.first().is_some_and(|next| std::ptr::eq(*next, pod));
-    let is_stable = own.len() as u64 >= set["spec"]["replicas"].as_u64().unwrap_or(1)
-        && own.iter().all(|pod| !is_deleted(pod) && (has(pod, "Ready") || is_next(pod)));
+    let is_stable = own.len() as u64 >= Workload(set).wanted_replicas()
+        && own.iter().all(|pod| !is_deleted(pod) && (Pod(pod).reports_ready() || is_next(pod)));
     (old, is_stable)
 }

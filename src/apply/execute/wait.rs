@@ -1,37 +1,34 @@
 //! Waits for workloads, Jobs and PVCs, and shows how far they are.
 //!
-//! Each call of kubectl costs about 0.1 s of CPU. So a wait looks at the cluster when a watch reports a change, and otherwise
-//! seldom. It asks why a pod is stuck only after some time without progress, and then less and less often. It then also looks
-//! for the progress inside the pods ([`Headway`]).
+//! A wait looks at the cluster when a watch reports a change, and otherwise seldom. It asks why a pod is stuck only after some
+//! time without progress, and then less and less often. It then also looks for the progress inside the pods ([`Headway`]).
 
 use std::cell::Cell;
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 
-use kube_verdict::pod::items;
 use kube_verdict::text::Quantity;
 use serde_json::Value;
 
 use super::headway::Headway;
-use super::still_there;
-use crate::apply::host::TICK;
+use super::{by_name, still_there};
 use crate::apply::look::inventory::label;
 use crate::apply::session::Session;
 use crate::apply::{Error, Result};
-use crate::cluster::{ErrorKind, Logs, ObjectRef, Query};
+use crate::cluster::{Logs, ObjectRef, Query};
+use crate::host::TICK;
 use crate::manifest::json::text;
-use crate::observe::rollout::{self, Rollout, has, has_passed_deadline, pods_of};
+use crate::observe::live::{Job, Pod, Pvc, conditions};
+use crate::observe::rollout::{self, Rollout, pods_of};
 use crate::observe::{reason, warnings};
 
-/// The least time between two looks.
+/// The least time between two looks of a long wait. A short one looks more often, so that a quick change ends quickly.
 pub const PAUSE: Duration = Duration::from_secs(2);
 /// The time without progress after which a wait first asks why. It doubles up to [`RAREST`].
 const EXPLAIN: Duration = Duration::from_secs(30);
 const RAREST: Duration = Duration::from_secs(120);
 /// The longest time between two reads of a Job's log.
 pub const FOLLOW: Duration = Duration::from_secs(30);
-/// How long the API server may be away.
-const OUTAGE: Duration = Duration::from_secs(60);
 /// After this many restarts of a container, the user hears how to go back.
 const CRASHES: u64 = 3;
 /// From so many Jobs on, a wait estimates when all are complete.
@@ -82,23 +79,25 @@ impl Waiter<'_> {
         mut look: impl FnMut(Turn) -> Result<Look>,
     ) -> Result<bool> {
         let (host, timeout) = (self.session.host, self.session.options.idle_timeout);
-        let begin = host.now();
-        let (mut known, mut changed, mut answered) = (None, begin, begin);
+        let (begin, patience) = (host.now(), self.session.patience());
+        let (mut known, mut changed) = (None, begin);
         // Progress inside a pod shows only between two explanations.
         let first = EXPLAIN.min(timeout / 2);
         let (mut interval, mut explanation) = (first, begin + first);
         let result = loop {
             let now = host.now();
-            let is_late = known.is_some() && now - changed >= timeout;
+            let is_late = known.is_some() && now.saturating_sub(changed) >= timeout;
             let turn = Turn { waited: now - begin, explains: is_late || now >= explanation };
             if turn.explains {
                 interval = RAREST.min(interval * 2);
                 explanation = now + interval;
             }
-            let again = match self.session.hold().and_then(|()| look(turn)) {
+            let lost_before = patience.lost_time();
+            // Reads are repeated where they fail. This is for a look that has failed to stop a pod.
+            let found = patience.repeat(|_| self.session.hold().and_then(|()| look(turn)));
+            let again = match found {
                 Ok(Look::Complete) => break Ok(true),
                 Ok(Look::Waiting { state, again }) => {
-                    answered = now;
                     if known.as_ref() != Some(&state) {
                         (known, changed, interval, explanation) = (Some(state), now, first, now + first);
                     } else if is_late {
@@ -106,25 +105,20 @@ impl Waiter<'_> {
                     }
                     again
                 }
-                Err(Error::Kubectl(error))
-                    if error.kind == ErrorKind::Unavailable && now.saturating_sub(answered) < OUTAGE =>
-                {
-                    PAUSE
-                }
                 Err(error) => break Err(error),
             };
-            let is_down = answered != now;
-            self.pause(watched, (now + again).min(explanation).min(changed.saturating_add(timeout)));
-            // A long pause is no outage.
-            answered = if is_down { answered } else { host.now() };
+            // An outage is no lack of progress.
+            changed += patience.lost_time() - lost_before;
+            self.pause(watched, turn.waited, (now + again).min(explanation).min(changed.saturating_add(timeout)));
         };
         self.session.console.end_progress();
         result
     }
 
     /// Returns at `due`, or earlier if the watch reports a change or the user presses Ctrl-C.
-    fn pause(&self, watched: Option<&Query>, due: Duration) {
-        let earliest = self.session.host.now() + if watched.is_some() { PAUSE } else { TICK };
+    fn pause(&self, watched: Option<&Query>, waited: Duration, due: Duration) {
+        let earliest =
+            self.session.host.now() + if watched.is_some() { (waited / 20).clamp(TICK, PAUSE) } else { TICK };
         let mut has_changed = false;
         while !self.session.host.is_interrupted()
             && (self.session.host.now() < earliest || self.session.host.now() < due && !has_changed)
@@ -150,12 +144,13 @@ impl Waiter<'_> {
     /// Waits until workloads have rolled out and Jobs are complete. It prints the logs of the Jobs of plans.
     ///
     /// Kubernetes ends a provisioning Job at its deadline, however well a copy goes. If the Job has advanced since its start, `start_again`
-    /// gets it, and returns true if it runs again.
+    /// gets its name, and returns the Job that runs in its place. `seen_jobs` are the Jobs as the run has last seen them.
     pub fn for_rollouts(
         &self,
         names: &[ObjectRef],
+        mut seen_jobs: BTreeMap<ObjectRef, Value>,
         needs_all: bool,
-        start_again: &mut dyn FnMut(&ObjectRef) -> Result<bool>,
+        start_again: &mut dyn FnMut(&ObjectRef) -> Result<Option<Value>>,
     ) -> Result<()> {
         let Session { cluster, console, options, .. } = self.session;
         let kinds: BTreeSet<String> = names.iter().map(ObjectRef::resource).collect();
@@ -167,23 +162,24 @@ impl Waiter<'_> {
         let jobs = names.iter().filter(|name| name.is_job()).count() as u64;
         let mut advanced: BTreeSet<ObjectRef> = BTreeSet::new();
         self.until(Some(&watched), |turn| {
-            let mut found = cluster.get(&open)?;
-            for job in found.iter_mut().filter(|object| has_passed_deadline(object)) {
+            let mut live = by_name(cluster.get(&open)?);
+            let last_state = |name: &ObjectRef| match live.remove(name) {
+                Some(object) => Ok(object),
+                None => self.ended_job(name, seen_jobs.get(name)),
+            };
+            let mut found = open.iter().map(last_state).collect::<Result<Vec<Value>>>()?;
+            for job in found.iter_mut().filter(|object| Job(object).has_passed_deadline()) {
                 let name = ObjectRef::of(job);
-                if advanced.remove(&name) && start_again(&name)? {
+                if advanced.remove(&name)
+                    && let Some(successor) = start_again(&name)?
+                {
                     console.say(format!("  {} still worked at its deadline, so it runs again", short(&name)));
-                    job["status"] = Value::Null;
+                    *job = successor;
                 }
             }
-            found.sort_by_cached_key(|object| {
-                let name = ObjectRef::of(object);
-                open.iter().position(|own| *own == name)
-            });
+            seen_jobs = by_name(found.iter().filter(|object| object["kind"] == "Job").cloned());
             let all: Vec<(ObjectRef, &Value, Rollout)> =
                 found.iter().map(|object| (ObjectRef::of(object), object, rollout::of(object, needs_all))).collect();
-            if let Some(gone) = open.iter().find(|name| !all.iter().any(|(found, ..)| found == *name)) {
-                return Err(Error::Stopped(format!("{gone} has been deleted; {} to apply it again", options.repeat())));
-            }
             for (name, job, rollout) in all.iter().filter(|(_, object, _)| is_of_plan(object)) {
                 let log = logs.entry(name.clone()).or_default();
                 if turn.waited >= log.due || rollout.is_complete || rollout.has_failed {
@@ -250,6 +246,18 @@ impl Waiter<'_> {
         })
     }
 
+    /// Returns the last state of a Job that was deleted after its end, as some clusters do at once. Fails for any other deletion.
+    fn ended_job(&self, name: &ObjectRef, seen: Option<&Value>) -> Result<Value> {
+        let Session { cluster, options, .. } = self.session;
+        let has_ended = |job: &Value| Job(job).has_succeeded() || Job(job).has_failed();
+        let last_state = match seen {
+            Some(job) if !has_ended(job) => cluster.kubectl.deleted_job(job)?,
+            _ => seen.cloned(),
+        };
+        let deleted = || Error::Stopped(format!("{name} has been deleted; {} to apply it again", options.repeat()));
+        last_state.filter(has_ended).ok_or_else(deleted)
+    }
+
     /// Prints the new lines of a Job's pods. Between two reads, a pod may fail, and others may come and fail too.
     fn follow(&self, job: &Value, log: &mut Log) {
         // Kubernetes starts another pod only after a failure or a disruption.
@@ -291,10 +299,9 @@ impl Waiter<'_> {
         self.until(None, |turn| {
             let mut open = 0;
             for claim in cluster.get(names)? {
-                let [size, wanted] =
-                    ["/status/capacity/storage", "/spec/resources/requests/storage"].map(|path| text(&claim, path));
+                let (size, wanted) = (Pvc(&claim).capacity(), Pvc(&claim).requested_size());
                 // Some drivers grow the file system only when a pod mounts it.
-                let awaits_pod = has(&claim, "FileSystemResizePending");
+                let awaits_pod = Pvc(&claim).awaits_file_system_resize();
                 let is_complete = awaits_pod || size.is_empty() || Quantity::parse(size) >= Quantity::parse(wanted);
                 let more = if awaits_pod {
                     "; the kubelet still has to grow the file system, which some drivers do only when the pod restarts"
@@ -309,7 +316,7 @@ impl Waiter<'_> {
                     is_complete,
                     has_failed: false,
                 };
-                let mut messages = items(&claim["status"], "conditions").map(|condition| text(condition, "/message"));
+                let mut messages = conditions(&claim).map(|condition| condition.message);
                 let why = messages.find(|message| !message.is_empty() && !is_complete).unwrap_or_default();
                 console.show(&format!("pvc/{}", text(&claim, "/metadata/name")), &rollout, why);
                 open += usize::from(!is_complete);
@@ -367,7 +374,5 @@ fn is_of_plan(object: &Value) -> bool {
 }
 
 fn has_crashed(pod: &Value) -> bool {
-    let mut containers =
-        items(&pod["status"], "initContainerStatuses").chain(items(&pod["status"], "containerStatuses"));
-    !has(pod, "Ready") && containers.any(|container| container["restartCount"].as_u64() >= Some(CRASHES))
+    !Pod(pod).reports_ready() && Pod(pod).all_containers().any(|container| container.restarts() >= CRASHES)
 }

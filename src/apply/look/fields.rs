@@ -8,6 +8,7 @@
 //! its manager also owns the label of the platform. The marks of tools never are.
 
 use kube_verdict::pod::items;
+use kube_verdict::text::Quantity;
 use serde_json::{Map, Value, json};
 
 use crate::cluster::ApplyMode;
@@ -54,15 +55,22 @@ fn without_namespace(mut manifest: Value) -> Value {
     manifest
 }
 
-/// The API server omits what is empty or false.
-fn contains(whole: &Value, part: &Value) -> bool {
+/// True if `whole` has all fields of `part`. The API server omits what is empty, false or 0, and respells quantities.
+pub fn contains(whole: &Value, part: &Value) -> bool {
     match (whole, part) {
         (_, Value::Object(fields)) => fields.iter().all(|(key, value)| contains(&whole[key], value)),
         (Value::Array(own), Value::Array(items)) => {
             own.len() == items.len() && own.iter().zip(items).all(|(own, item)| contains(own, item))
         }
-        (Value::Null, _) => [json!([]), json!(""), json!(false), Value::Null].contains(part),
-        _ => whole == part,
+        (Value::Null, _) => [json!([]), json!(""), json!(false), json!(0), Value::Null].contains(part),
+        _ => whole == part || quantity(whole).is_some_and(|stored| Some(stored) == quantity(part)),
+    }
+}
+
+fn quantity(value: &Value) -> Option<Quantity> {
+    match value {
+        Value::Number(number) => Quantity::parse(&number.to_string()),
+        _ => Quantity::parse(value.as_str()?),
     }
 }
 

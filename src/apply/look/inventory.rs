@@ -13,6 +13,7 @@ pub(crate) use crate::manifest::is_workload;
 use crate::manifest::json::text;
 use crate::manifest::{CHECKSUM_ANNOTATION, Object, drop_marks, is_carried_values, is_kept, is_runner};
 use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
+use crate::observe::live::Workload;
 use crate::plan::{Transition, is_prunable, of_id};
 
 /// A client-side apply copies each object into an annotation of at most this size.
@@ -58,7 +59,7 @@ pub fn label<'v>(object: &'v Value, key: &str) -> Option<&'v str> {
 
 /// True if all pods of a workload are Ready.
 pub fn is_up(workload: &Value) -> bool {
-    workload["status"]["readyReplicas"].as_u64().unwrap_or(0) >= workload["spec"]["replicas"].as_u64().unwrap_or(1)
+    Workload(workload).ready_replicas() >= Workload(workload).wanted_replicas()
 }
 
 pub fn is_deleted(object: &Value) -> bool {

@@ -8,7 +8,8 @@ use kube_verdict::pod::items;
 use serde_json::{Value, json};
 
 use super::objects::name;
-use crate::cluster::{Error, Kubectl, ObjectRef, Patch};
+use crate::apply::Result;
+use crate::cluster::{Kubectl, ObjectRef, Patch, Retrying};
 use crate::model::SyncTool;
 
 /// Enough for a new node, a pull and a lock that expires. Argo CD tries again after that.
@@ -21,13 +22,14 @@ pub(super) fn of_start(tool: SyncTool) -> Option<u32> {
 }
 
 /// Removes the deadline from the Job of the runner with this id, if it has one.
-pub(super) fn lift(kubectl: &dyn Kubectl, namespace: &str, platform: &str, id: &str) -> Result<(), Error> {
+pub(super) fn lift(kubectl: &Retrying, namespace: &str, platform: &str, id: &str) -> Result<()> {
     let reference = ObjectRef::new("batch", "Job", &name(platform));
     let is_own = |job: &Value| items(&job["spec"]["template"]["spec"]["containers"][0], "args").any(|word| word == id);
-    match kubectl.get(namespace, std::slice::from_ref(&reference))?.pop() {
+    // Each try reads the Job again.
+    Ok(kubectl.patience.repeat(|_| match kubectl.get(namespace, std::slice::from_ref(&reference))?.pop() {
         Some(job) if is_own(&job) && !job["spec"]["activeDeadlineSeconds"].is_null() => {
             kubectl.patch(namespace, &reference, &Patch::Merge(json!({ "spec": { "activeDeadlineSeconds": null } })))
         }
         _ => Ok(()),
-    }
+    })?)
 }

@@ -22,7 +22,7 @@ use serde_json::Value;
 use super::run::{follow, is_left_to_tool};
 use super::store::running::VERSION;
 use super::{Context, Error, Goal, Host, Options, Result};
-use crate::cluster::{Kubectl, ObjectRef};
+use crate::cluster::{Kubectl, ObjectRef, Retrying};
 use crate::manifest::json::text;
 use crate::model::SyncTool;
 use crate::observe::owner::Tool;
@@ -42,7 +42,7 @@ struct Runner<'a> {
 }
 
 /// Runs the runner of `platform` for the input with this id.
-pub(crate) fn run(platform: &str, id: &str, options: &Options, kubectl: &dyn Kubectl, host: &dyn Host) -> Result<()> {
+pub(crate) fn run(platform: &str, id: &str, options: &Options, kubectl: &Retrying, host: &dyn Host) -> Result<()> {
     let namespace = &options.namespace.clone().map_or_else(|| kubectl.default_namespace(), Ok)?;
     let transcript = Transcript::new(host);
     let runner = Runner { options, host: &transcript, signal: Signal { kubectl, namespace, platform, id } };

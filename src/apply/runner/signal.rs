@@ -11,7 +11,8 @@ use serde_json::{Value, json};
 
 use super::objects::name;
 use crate::apply::Result;
-use crate::cluster::{ApplyMode, Cascade, Kubectl, ObjectRef};
+use crate::apply::writer::Writer;
+use crate::cluster::{Kubectl, ObjectRef, Retrying};
 use crate::manifest::json::text;
 use crate::observe::health::runner::{LOG, REASON};
 
@@ -21,7 +22,7 @@ const TRACKING: &str = "argocd.argoproj.io/tracking-id";
 const MOST_LOG_BYTES: usize = 100 << 10;
 
 pub struct Signal<'a> {
-    pub kubectl: &'a dyn Kubectl,
+    pub kubectl: &'a Retrying<'a>,
     pub namespace: &'a str,
     pub platform: &'a str,
     /// The id of the input.
@@ -29,6 +30,10 @@ pub struct Signal<'a> {
 }
 
 impl Signal<'_> {
+    fn writer(&self) -> Writer<'_> {
+        Writer { kubectl: self.kubectl, namespace: self.namespace, lease: None }
+    }
+
     fn reference(&self) -> ObjectRef {
         ObjectRef::new("batch", "Job", &format!("{}-plan", name(self.platform)))
     }
@@ -52,7 +57,7 @@ impl Signal<'_> {
 
     pub fn end(&self) -> Result<()> {
         let live = self.kubectl.get(self.namespace, &[self.reference()])?;
-        Ok(self.kubectl.delete_seen(self.namespace, &Vec::from_iter(&live), Cascade::Background)?)
+        self.writer().discard(&Vec::from_iter(&live))
     }
 
     fn write(&self, fields: &Value) -> Result<()> {
@@ -75,6 +80,6 @@ impl Signal<'_> {
             "spec": { "parallelism": 0, "completions": 1, "template": template },
         });
         json_patch::merge(&mut job, fields);
-        Ok(self.kubectl.apply(self.namespace, &[&job], &ApplyMode::bookkeeping())?)
+        self.writer().store(&[&job])
     }
 }

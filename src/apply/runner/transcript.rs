@@ -3,7 +3,7 @@
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use crate::apply::Host;
+use crate::host::Host;
 
 pub struct Transcript<'a> {
     host: &'a dyn Host,

@@ -16,17 +16,17 @@ use serde_json::{Value, json};
 use crate::apply::console::Console;
 use crate::apply::decide::no_namespace;
 use crate::apply::{Error, Host, Result};
-use crate::cluster::{Cascade, ErrorKind, Kubectl, ObjectRef, Patch};
+use crate::cluster::{Attempt, Cascade, ErrorKind, Kubectl, ObjectRef, Patch, Retrying};
 use crate::observe::record::{LABEL, holder, name};
 
 const DURATION: Duration = Duration::from_secs(30);
 const TRUSTED: Duration = Duration::from_secs(20);
-/// Each heartbeat starts kubectl, which is most of the CPU time of a run that waits.
+/// Without the proxy, each heartbeat starts kubectl, which is most of the CPU time of a run that waits.
 const HEARTBEAT: Duration = Duration::from_secs(14);
 const POLL: Duration = Duration::from_secs(2);
 
 pub struct Lease<'a> {
-    kubectl: &'a dyn Kubectl,
+    kubectl: &'a Retrying<'a>,
     host: &'a dyn Host,
     namespace: String,
     platform: String,
@@ -52,7 +52,7 @@ fn busy(holder: &str) -> Error {
 
 impl<'a> Lease<'a> {
     /// Makes no call.
-    pub fn new(kubectl: &'a dyn Kubectl, host: &'a dyn Host, namespace: &str, platform: &str) -> Lease<'a> {
+    pub fn new(kubectl: &'a Retrying<'a>, host: &'a dyn Host, namespace: &str, platform: &str) -> Lease<'a> {
         let name = ObjectRef::new("coordination.k8s.io", "Lease", &name(platform));
         let (namespace, platform) = (namespace.to_owned(), platform.to_owned());
         Lease { kubectl, host, namespace, platform, name, holder: host.holder(), renewal: Mutex::default() }
@@ -83,8 +83,10 @@ impl<'a> Lease<'a> {
             "{} has the lock; if that run has been killed, the lock expires within {seconds} s",
             holder(&found)
         ));
-        let begin = self.host.now();
-        while self.host.now() - begin < DURATION {
+        // During an outage, a holder that is alive cannot write either.
+        let time_with_answers = || self.host.now() - self.kubectl.patience.lost_time();
+        let end = time_with_answers() + DURATION;
+        while time_with_answers() < end {
             self.host.sleep(POLL);
             if self.host.is_interrupted() {
                 return Err(busy(holder(&found)));
@@ -95,7 +97,21 @@ impl<'a> Lease<'a> {
                 Some(_) => {}
             }
         }
-        if self.write_if("/metadata/resourceVersion", version)? { Ok(()) } else { Err(busy("another run")) }
+        self.acquire(|| self.write_if("/metadata/resourceVersion", version))
+    }
+
+    /// Repeats a write that takes the Lease, and that returns false if another run was first.
+    fn acquire(&self, write: impl Fn() -> Result<bool>) -> Result<()> {
+        self.kubectl.patience.repeat(|attempt| {
+            if attempt == Attempt::Repeated && self.read_if_held()?.is_some() {
+                return self.renew();
+            }
+            if write()? { Ok(()) } else { Err(busy("another run")) }
+        })
+    }
+
+    fn read_if_held(&self) -> Result<Option<Value>> {
+        Ok(self.read()?.filter(|lease| holder(lease) == self.holder))
     }
 
     fn create(&self) -> Result<()> {
@@ -103,10 +119,11 @@ impl<'a> Lease<'a> {
         let lease = json!({ "apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": metadata, "spec": self.spec() });
         // Ctrl-C may end kubectl after it has created the Lease. `release` finds out.
         self.renewal().began = Some(self.time());
-        self.kubectl.create(&self.namespace, &[&lease], false).map_err(|error| match error.kind {
-            ErrorKind::Conflict => busy("another run"),
-            ErrorKind::NotFound => no_namespace(&self.namespace),
-            _ => error.into(),
+        self.acquire(|| match self.kubectl.create(&self.namespace, &[&lease], false) {
+            Ok(()) => Ok(true),
+            Err(error) if error.kind == ErrorKind::Conflict => Ok(false),
+            Err(error) if error.kind == ErrorKind::NotFound => Err(no_namespace(&self.namespace)),
+            Err(error) => Err(error.into()),
         })
     }
 
@@ -128,8 +145,13 @@ impl<'a> Lease<'a> {
         Ok(renewal.began.is_some())
     }
 
+    fn renew_once(&self) -> Result<bool> {
+        self.write_if("/spec/holderIdentity", &json!(self.holder))
+    }
+
+    /// A renewal tests the holder, so it is its own read-back.
     pub fn renew(&self) -> Result<()> {
-        match self.write_if("/spec/holderIdentity", &json!(self.holder))? {
+        match self.kubectl.patience.repeat(|_| self.renew_once())? {
             true => Ok(()),
             false => Err(Error::Stopped(
                 "this run has lost its lock, so another one may have changed the platform; try again".to_owned(),
@@ -149,19 +171,21 @@ impl<'a> Lease<'a> {
         while end.recv_timeout(HEARTBEAT) == Err(RecvTimeoutError::Timeout) {
             if self.renewal().began.is_some() {
                 // `check` meets the same error before the next change.
-                let _ = self.renew();
+                let _ = self.renew_once();
             }
         }
     }
 
     /// Deletes the Lease if this run has it. If that fails, the Lease expires.
     pub fn release(&self) {
-        let is_held = self.renewal().began.is_some();
-        if is_held
-            && let Ok(Some(lease)) = self.check().and_then(|()| self.read())
-            && holder(&lease) == self.holder
-        {
-            let _ = self.kubectl.delete_seen(&self.namespace, &[&lease], Cascade::Background);
+        if self.renewal().began.is_none() {
+            return;
         }
+        let _: Result<()> = self.kubectl.patience.repeat(|_| {
+            let Some(lease) = self.read_if_held()? else { return Ok(()) };
+            // A takeover keeps the UID.
+            self.check()?;
+            Ok(self.kubectl.delete_seen(&self.namespace, &[&lease], Cascade::Background)?)
+        });
     }
 }

@@ -18,7 +18,7 @@ use serde_json::Value;
 use super::Result;
 use super::look::Connection;
 use super::session::Session;
-use crate::cluster::{ApplyMode, Cascade, Kubectl, ObjectRef};
+use crate::cluster::{Kubectl, ObjectRef};
 use crate::observe::history::{self, Revision};
 use record::Record;
 
@@ -54,13 +54,17 @@ impl<'a> Store<'a> {
         Ok(Stored { record: self.record.clone(), revisions })
     }
 
+    /// Writes the record, unless the cluster has the same.
     pub fn save(&mut self, record: Record) -> Result<()> {
-        let Session { cluster, parts, .. } = self.session;
-        self.session.hold()?;
-        let config_map = self.record.insert(record).config_map(&cluster.platform, parts)?;
-        // The parts have taken time.
-        self.session.hold()?;
-        Ok(cluster.kubectl.apply(&cluster.namespace, &[&config_map], &ApplyMode::bookkeeping())?)
+        let session @ Session { cluster, parts, .. } = self.session;
+        session.hold()?;
+        if self.record.as_ref() == Some(&record) && !record.has_lost_values {
+            return Ok(());
+        }
+        let config_map = record.config_map(&cluster.platform, parts, session.writer())?;
+        session.writer().store(&[&config_map])?;
+        self.record = Some(record);
+        Ok(())
     }
 
     /// Deletes the parts that neither the record nor a revision names. If that fails, the next run does it.
@@ -78,7 +82,7 @@ impl<'a> Store<'a> {
         used.extend(history::read(*kubectl, namespace, platform)?.into_iter().filter_map(|revision| revision.spread));
         let unused = parts.unused(&used)?;
         self.session.confirm_lock()?;
-        Ok(kubectl.delete_seen(namespace, &Vec::from_iter(&unused), Cascade::Background)?)
+        self.session.writer().discard(&Vec::from_iter(&unused))
     }
 
     /// Adds objects to the record in the cluster, without what this run has decided and not yet begun. Without a record, the next

@@ -9,7 +9,9 @@ use std::cell::{Cell, RefCell};
 use serde_json::{Value, json};
 
 use super::packing::{id_of, pack, split, unpack};
-use crate::cluster::{ApplyMode, Kubectl, ObjectRef, Query, Result};
+use crate::apply::Result;
+use crate::apply::writer::Writer;
+use crate::cluster::{Kubectl, ObjectRef, Query};
 use crate::manifest::json::text;
 use crate::observe::record::Spread;
 use crate::plan::Saved;
@@ -63,7 +65,7 @@ impl<'a> Parts<'a> {
         self.with_known(values, |known| known.packed.clone())
     }
 
-    pub fn write(&self, values: &Saved) -> Result<Spread> {
+    pub fn write(&self, values: &Saved, writer: Writer) -> Result<Spread> {
         self.are_used.set(true);
         self.with_known(values, |Known { packed, stored, .. }| {
             if let Some(spread) = stored {
@@ -80,7 +82,7 @@ impl<'a> Parts<'a> {
                 })
             };
             let parts = Vec::from_iter(self.names(&spread).into_iter().zip(split(packed)).map(config_map));
-            self.kubectl.apply(&self.namespace, &Vec::from_iter(&parts), &ApplyMode::bookkeeping())?;
+            writer.store(&Vec::from_iter(&parts))?;
             Ok(stored.insert(spread).clone())
         })
     }

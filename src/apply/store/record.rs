@@ -11,6 +11,7 @@ use sha2::{Digest, Sha256};
 
 use super::packing::{MOST_PACKED, pack, unpack};
 use super::parts::Parts;
+use crate::apply::writer::Writer;
 use crate::apply::{Error, Result};
 use crate::cluster::ObjectRef;
 use crate::manifest::json::text;
@@ -29,7 +30,7 @@ struct SpreadRecord {
     values: [Option<Spread>; 3],
 }
 
-#[derive(Clone, Default, Deserialize, Serialize)]
+#[derive(Clone, Default, PartialEq, Deserialize, Serialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Record {
     /// The objects that may be pruned.
@@ -52,7 +53,7 @@ pub struct Record {
     pub has_lost_values: bool,
 }
 
-#[derive(Clone, Default, Deserialize, Serialize)]
+#[derive(Clone, Default, PartialEq, Deserialize, Serialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Progress {
     /// The id of the plan.
@@ -148,7 +149,7 @@ impl Record {
     }
 
     /// Returns the format and the packed record. If that does not fit, it first writes the values to parts.
-    fn packed(&self, parts: &Parts) -> Result<(&'static str, String)> {
+    fn packed(&self, parts: &Parts, writer: Writer) -> Result<(&'static str, String)> {
         let mut record = self.clone();
         let own: Vec<Option<Saved>> = record.slots().map(Option::take).collect();
         let sum = |size: &dyn Fn(&Saved) -> usize| own.iter().flatten().map(size).sum::<usize>();
@@ -158,14 +159,14 @@ impl Record {
         }
         let mut values: [Option<Spread>; 3] = Default::default();
         for (spread, own) in values.iter_mut().zip(own) {
-            *spread = own.map(|own| parts.write(&own)).transpose()?;
+            *spread = own.map(|own| parts.write(&own, writer)).transpose()?;
         }
         Ok((SPREAD_FORMAT, pack(&SpreadRecord { record, values })))
     }
 
     /// Returns the ConfigMap, once the cluster has all parts that it names.
-    pub fn config_map(&self, platform: &str, parts: &Parts) -> Result<Value> {
-        let (format, packed) = self.packed(parts)?;
+    pub fn config_map(&self, platform: &str, parts: &Parts, writer: Writer) -> Result<Value> {
+        let (format, packed) = self.packed(parts, writer)?;
         let stage = self.unfinished().map_or("", |progress| &progress.folder);
         let resume = self.unfinished().map(Progress::resume).unwrap_or_default();
         let rolls_back = self.unfinished().filter(|progress| matches!(progress.state, State::RollingBack(_)));

@@ -16,7 +16,6 @@ use crate::apply::session::Session;
 use crate::apply::{Error, Result};
 use crate::change::keys::{KeyEdit, key_edits};
 use crate::change::risks::unplannable;
-use crate::cluster::{self, ApplyMode, Cascade};
 use crate::manifest::{Object, is_carried_values};
 use crate::observe::history::{self, Outcome, Revision};
 use crate::plan::format::Rollback;
@@ -120,7 +119,7 @@ impl<'a> History<'a> {
     /// Notes that a stage begins, and passes these points of no return.
     pub fn begin(&mut self, is_installation: bool, passed: &[String]) -> Result<()> {
         self.session.hold()?;
-        match self.extend(is_installation, passed) {
+        match self.extend(is_installation, passed).map_err(|error| error.line()) {
             Ok(()) => {}
             Err(error) if passed.is_empty() => {
                 self.session.console.say(format!("note: the history lacks this run: {error}"))
@@ -136,16 +135,22 @@ impl<'a> History<'a> {
         Ok(())
     }
 
-    fn extend(&mut self, is_installation: bool, passed: &[String]) -> cluster::Result<()> {
-        match self.revision {
-            Some(_) if passed.is_empty() => return Ok(()),
-            Some(_) => {}
-            None => self.revision = self.next_revision(is_installation)?,
+    fn extend(&mut self, is_installation: bool, passed: &[String]) -> Result<()> {
+        let (Some(span), cluster) = (&self.span, &self.session.cluster) else { return Ok(()) };
+        let mut stored = None;
+        if self.revision.is_none() {
+            let revisions = history::read(cluster.kubectl, &cluster.namespace, &cluster.platform)?;
+            stored = revisions.last().cloned();
+            self.revision = Some(self.next_revision(revisions, span, is_installation)?);
+        } else if passed.is_empty() {
+            return Ok(());
         }
         let Some(mut revision) = self.revision.clone() else { return Ok(()) };
         let new: Vec<String> = passed.iter().filter(|name| !revision.passed.contains(name)).cloned().collect();
         revision.passed.extend(new);
-        self.store(&revision)?;
+        if stored.as_ref() != Some(&revision) {
+            self.store(&revision)?;
+        }
         self.revision = Some(revision);
         Ok(())
     }
@@ -156,9 +161,8 @@ impl<'a> History<'a> {
         }
     }
 
-    fn next_revision(&self, is_installation: bool) -> cluster::Result<Option<Revision>> {
-        let (Some(span), cluster) = (&self.span, &self.session.cluster) else { return Ok(None) };
-        let mut revisions = history::read(cluster.kubectl, &cluster.namespace, &cluster.platform)?;
+    fn next_revision(&self, mut revisions: Vec<Revision>, span: &Span, is_installation: bool) -> Result<Revision> {
+        let cluster = &self.session.cluster;
         if revisions.iter().any(|revision| revision.spread.is_some()) {
             self.session.parts.note_use();
         }
@@ -172,7 +176,7 @@ impl<'a> History<'a> {
             let result = if latest.is_reached() { latest.result } else { Outcome::Unfinished };
             // cpgen 0.3 has dropped large values, and somebody may have deleted a part.
             let lacking = if self.values(Some(latest))?.is_none() { values } else { None };
-            return self.with_values(Revision { result, ..latest.clone() }, lacking).map(Some);
+            return self.with_values(Revision { result, ..latest.clone() }, lacking);
         }
         let mut next = self.revision_after(revisions.last(), values, digest)?;
         if is_installation {
@@ -181,11 +185,11 @@ impl<'a> History<'a> {
         next.rollback_to = span.rollback_to;
         let too_many = &revisions[..(revisions.len() + 1).saturating_sub(MOST_REVISIONS)];
         let seen: Vec<Value> = too_many.iter().map(|old| old.as_seen(&cluster.platform, &cluster.namespace)).collect();
-        cluster.kubectl.delete_seen(&cluster.namespace, &Vec::from_iter(&seen), Cascade::Background)?;
-        Ok(Some(next))
+        self.session.writer().discard(&Vec::from_iter(&seen))?;
+        Ok(next)
     }
 
-    fn values(&self, revision: Option<&Revision>) -> cluster::Result<Option<Saved>> {
+    fn values(&self, revision: Option<&Revision>) -> Result<Option<Saved>> {
         match revision {
             Some(Revision { spread: Some(spread), .. }) => self.session.parts.read(spread),
             _ => Ok(revision.and_then(|revision| unpack(&revision.values))),
@@ -193,15 +197,15 @@ impl<'a> History<'a> {
     }
 
     /// Gives a revision these values. If they are too large for it, it writes their parts.
-    fn with_values(&self, revision: Revision, values: Option<&Saved>) -> cluster::Result<Revision> {
+    fn with_values(&self, revision: Revision, values: Option<&Saved>) -> Result<Revision> {
         let (Some(values), parts) = (values, &self.session.parts) else { return Ok(revision) };
         let packed = parts.packed(values);
-        let spread = (packed.len() > MOST_PACKED).then(|| parts.write(values)).transpose()?;
+        let spread = (packed.len() > MOST_PACKED).then(|| parts.write(values, self.session.writer())).transpose()?;
         Ok(Revision { values: packed, spread, ..revision })
     }
 
     /// Returns the start of a route as a revision, unless the history has it. `end` is the digest of its end.
-    fn found_revision(&self, latest: Option<&Revision>, span: &Span, end: &str) -> cluster::Result<Option<Revision>> {
+    fn found_revision(&self, latest: Option<&Revision>, span: &Span, end: &str) -> Result<Option<Revision>> {
         let Some((objects, Some(start))) = span.start.filter(|(objects, _)| !objects.is_empty()) else {
             return Ok(None);
         };
@@ -224,12 +228,7 @@ impl<'a> History<'a> {
     }
 
     /// `manifests` is the digest of what these values have rendered.
-    fn revision_after(
-        &self,
-        latest: Option<&Revision>,
-        values: Option<&Saved>,
-        manifests: String,
-    ) -> cluster::Result<Revision> {
+    fn revision_after(&self, latest: Option<&Revision>, values: Option<&Saved>, manifests: String) -> Result<Revision> {
         let new = values.and_then(Saved::open);
         let changes = match (self.values(latest)?.and_then(|old| old.open()), &new) {
             (Some(old), Some(new)) => changes(&old, new),
@@ -254,15 +253,18 @@ impl<'a> History<'a> {
         self.with_values(revision, values)
     }
 
-    fn store(&self, revision: &Revision) -> cluster::Result<()> {
-        let cluster = &self.session.cluster;
-        cluster.kubectl.apply(&cluster.namespace, &[&revision.config_map(&cluster.platform)], &ApplyMode::bookkeeping())
+    fn store(&self, revision: &Revision) -> Result<()> {
+        self.session.writer().store(&[&revision.config_map(&self.session.cluster.platform)])
     }
 
     /// Stores a revision that the run can do without.
     fn try_to_store(&self, revision: &Revision) {
         if let Ok(Err(error)) = self.session.hold().map(|()| self.store(revision)) {
-            self.session.console.say(format!("note: revision {} is not in the history: {error}", revision.number));
+            self.session.console.say(format!(
+                "note: revision {} is not in the history: {}",
+                revision.number,
+                error.line()
+            ));
         }
     }
 }

@@ -23,9 +23,10 @@ use kube_verdict::source::visible;
 use super::Failure;
 use super::input::wrong_flag;
 use super::running::{target, unread};
-use crate::apply::{Host, System, locate};
+use crate::apply::locate;
 use crate::cli::Forward;
-use crate::cluster::{Kubectl, Process, Query};
+use crate::cluster::{self, Kubectl, Process, Query, Target};
+use crate::host::{Host, System};
 use crate::model::resolved::PLATFORM_LABEL;
 use relay::Relay;
 use routes::Entrance;
@@ -40,13 +41,14 @@ const ADD_LISTENER: &str =
 pub fn run(args: &Forward) -> Result<(), Failure> {
     let addresses = args.further_addresses.clone();
     addresses.iter().try_for_each(check_address)?;
-    let kubectl = Process::pinned(target(&args.address.connection)).map_err(unread)?;
+    let process = Process::pinned(target(&args.address.connection)).map_err(unread)?;
+    let (target, host) = (process.target().clone(), System::new());
+    let kubectl = cluster::connect(process, &host);
     let name = args.platform.as_deref().or(args.address.name.as_deref());
-    let (namespace, platform) = locate(&kubectl, args.address.namespace.as_deref(), name).map_err(unread)?;
+    let (namespace, platform) = locate(&*kubectl, args.address.namespace.as_deref(), name).map_err(unread)?;
     let pods = Query::new(Some(&namespace), &["pod"]).label(PLATFORM_LABEL, Some(&platform));
-    let host = System::new();
     let mut forwarder =
-        Forwarder { kubectl, namespace, addresses, pods, relays: BTreeMap::new(), unprinted: String::new() };
+        Forwarder { kubectl, target, namespace, addresses, pods, relays: BTreeMap::new(), unprinted: String::new() };
     forwarder.refresh().map_err(Failure::Io)?;
     match forwarder.relays.keys().next() {
         Some(Entrance::Broker(_)) => {}
@@ -92,7 +94,8 @@ fn check_address(ip: &IpAddr) -> Result<(), Failure> {
 }
 
 struct Forwarder {
-    kubectl: Process,
+    kubectl: Box<dyn Kubectl>,
+    target: Target,
     namespace: String,
     /// Where it listens beside loopback.
     addresses: Vec<IpAddr>,
@@ -109,7 +112,7 @@ impl Forwarder {
             relay.lead_to(routes.remove(entrance).and_then(|route| route.destination));
         }
         for (entrance, route) in routes {
-            let listen = |port| Relay::listen(port, &self.addresses, &self.kubectl, &self.namespace);
+            let listen = |port| Relay::listen(port, &self.addresses, &self.target, &self.namespace);
             let relay = match entrance {
                 Entrance::Broker(port) => listen(port).map_err(|error| {
                     anyhow!("cannot listen on localhost:{port}: {error}; end the program that has it, or change `portForward.first`")

@@ -8,7 +8,7 @@ use std::thread;
 
 use super::routes::Destination;
 use super::{TICK, Warning};
-use crate::cluster::{Process, Tunnel};
+use crate::cluster::{Process, Target, Tunnel};
 
 /// Dropping it ends its kubectl. The port stays bound until the process ends.
 pub struct Relay {
@@ -27,7 +27,7 @@ struct Upstream {
 
 impl Relay {
     /// Listens on the loopback addresses, and on `further` ones. Port 0 stands for any free one.
-    pub fn listen(port: u16, further: &[IpAddr], kubectl: &Process, namespace: &str) -> io::Result<Relay> {
+    pub fn listen(port: u16, further: &[IpAddr], target: &Target, namespace: &str) -> io::Result<Relay> {
         let first = if further.iter().any(|ip| *ip == Ipv4Addr::UNSPECIFIED) {
             Ipv4Addr::UNSPECIFIED
         } else {
@@ -46,7 +46,7 @@ impl Relay {
             listeners.push(TcpListener::bind((*ip, local_port))?);
         }
         let upstream = Arc::new(Upstream {
-            kubectl: Process::new(kubectl.target().clone()),
+            kubectl: Process::new(target.clone()),
             namespace: namespace.to_owned(),
             destination: Mutex::default(),
             tunnel: Mutex::default(),

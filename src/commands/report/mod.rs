@@ -6,14 +6,13 @@ use std::path::{Path, PathBuf};
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use kube_verdict::pod::items;
 use kube_verdict::source::{counted, visible};
 use kube_verdict::yaml;
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use time::OffsetDateTime;
 
-use super::running::{target, unread};
+use super::running::{Reader, target, unread};
 use super::status::screen;
 use super::{Failure, Output, history};
 use crate::apply::{KINDS, locate};
@@ -21,6 +20,7 @@ use crate::cli::Report;
 use crate::cluster::{ErrorKind, Kubectl, Logs, ObjectRef, Process, Query};
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
+use crate::observe::live::Pod;
 use crate::observe::{self, pod, record};
 use crate::passwords::Scrubber;
 
@@ -39,7 +39,8 @@ struct Material {
 }
 
 pub fn run(args: &Report, output: &mut Output) -> Result<(), Failure> {
-    let kubectl = Process::pinned(target(&args.address.connection)).map_err(unread)?;
+    let reader = Reader::connect(Process::pinned(target(&args.address.connection)).map_err(unread)?);
+    let kubectl = reader.kubectl();
     let server = kubectl.server().map_err(unread)?;
     let name = args.platform.as_deref().or(args.address.name.as_deref());
     let (namespace, platform) = locate(&kubectl, args.address.namespace.as_deref(), name).map_err(unread)?;
@@ -137,18 +138,16 @@ impl Material {
     fn read_logs(&mut self, kubectl: &dyn Kubectl, namespace: &str, tail: usize) {
         let mut requests = Vec::new();
         for own in self.objects.values().filter(|object| object["kind"] == "Pod") {
-            for status in
-                items(&own["status"], "initContainerStatuses").chain(items(&own["status"], "containerStatuses"))
-            {
+            for status in Pod(own).all_containers() {
                 let current = Logs {
                     namespace,
                     pod: pod::name(own),
-                    container: status["name"].as_str(),
+                    container: Some(status.name()),
                     is_previous: false,
                     tail: Some(tail),
                 };
-                let has_ended_before = status["lastState"]["terminated"].is_object();
-                requests.extend((has_ended_before || status["state"]["waiting"].is_null()).then_some(current));
+                let has_ended_before = status.previous_exit().is_some();
+                requests.extend((has_ended_before || status.waiting().is_none()).then_some(current));
                 requests.extend(has_ended_before.then_some(Logs { is_previous: true, ..current }));
             }
         }

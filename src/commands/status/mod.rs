@@ -9,9 +9,10 @@ use std::time::{Duration, Instant};
 use kube_verdict::source::{is_hidden, visible};
 use serde_json::json;
 
+use super::running::Reader;
 use super::{Failure, Output};
 use crate::cli::{Status, StatusFormat};
-use crate::cluster::{self, Aim, ErrorKind, Kubectl, Process, Target};
+use crate::cluster::{self, Aim, ErrorKind, Process, Target};
 use crate::observe::{self, Depth, Health, Scope, Verdict};
 
 /// The version of the JSON. New fields do not change it.
@@ -26,7 +27,11 @@ pub fn run(args: &Status, output: &mut Output) -> Result<(), Failure> {
     let target =
         Target { context: args.context.clone(), kubeconfig: args.kubeconfig.clone(), is_verbose: args.verbose };
     let aim = Aim::new(&target, None);
-    let kubectl = if args.wait { Process::pinned(target).map_err(failure)? } else { Process::new(target) };
+    let reader =
+        Reader::connect(if args.wait { Process::pinned(target).map_err(failure)? } else { Process::new(target) });
+    let retrying = reader.kubectl();
+    // `--wait` looks again by itself, and has its own time limit.
+    let kubectl = if args.wait { retrying.once() } else { &retrying };
     let namespace = match &args.namespace {
         None if !args.all_namespaces => Some(kubectl.default_namespace().map_err(failure)?),
         named => named.clone(),
@@ -36,7 +41,7 @@ pub fn run(args: &Status, output: &mut Output) -> Result<(), Failure> {
         platform: args.name.as_deref(),
         depth: if args.all_disks { Depth::AllDisks } else { Depth::Clients },
     };
-    let look = || Ok(observe::read_all(&kubectl, scope)?.iter().map(observe::diagnose).collect());
+    let look = || Ok(observe::read_all(kubectl, scope)?.iter().map(observe::diagnose).collect());
     let mut platforms: Vec<Health> = if args.wait { wait(look, args.timeout) } else { look() }.map_err(failure)?;
     let Some(verdict) = platforms.iter().map(|platform| platform.verdict).max() else {
         return Err(Failure::Io(anyhow::anyhow!(aim.text(&nothing_found(scope)))));

@@ -11,9 +11,8 @@ use super::quorum::template;
 use super::{Findings, Kind, Problem, listed};
 use crate::cluster::Outline;
 use crate::manifest::json::text;
-use crate::observe::read::surroundings::{
-    ACCOUNT, BUDGET, LIMIT_RANGE, QUOTA, SERVICE, Surroundings, outline, requirements,
-};
+use crate::observe::live::Pvc;
+use crate::observe::read::surroundings::{ACCOUNT, BUDGET, LIMIT_RANGE, QUOTA, SERVICE, Surroundings, requirements};
 use crate::observe::roll::covering;
 use crate::observe::{Fact, Observation, pod, roll};
 use crate::overview::{PULL_KEY, Requirement};
@@ -65,7 +64,7 @@ fn claims(observation: &Observation, around: &Surroundings, findings: &mut Findi
         let next = if volumes.is_empty() { describe(&deleted) } else { retain };
         findings.problem(Problem { subjects: names(&deleted), ..problem }.fix(fix).next(next));
     }
-    let lost = Vec::from_iter(others.into_iter().filter(|claim| claim["status"]["phase"] == "Lost"));
+    let lost = Vec::from_iter(others.into_iter().filter(|claim| Pvc(claim).is_lost()));
     if !lost.is_empty() {
         let problem = Problem::new(Kind::PvcLost, "", "the PV is gone, so the pod cannot start again");
         let fix = "Restart no pod. If the disk still exists, create its PV again. A new PVC would lose the data on it.";
@@ -96,7 +95,7 @@ fn orphans(observation: &Observation, around: &Surroundings, findings: &mut Find
 }
 
 fn references(observation: &Observation, around: &Surroundings, findings: &mut Findings) {
-    let accounts: Fact<Vec<Outline>> = around.of_kind(ACCOUNT).map(|all| all.iter().map(outline).collect());
+    let accounts: Fact<Vec<Outline>> = around.of_kind(ACCOUNT).map(|all| all.iter().map(Outline::new).collect());
     let mut needed: BTreeMap<(&str, String), (Requirement, Vec<String>)> = BTreeMap::new();
     for workload in observation.workloads() {
         for one in requirements(workload) {

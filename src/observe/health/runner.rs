@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use super::{Findings, Kind, Problem};
 use crate::manifest::is_runner;
+use crate::observe::live::{Job, Phase, Pod};
 use crate::observe::owner::{self, Tool};
 use crate::observe::{Observation, pod, rollout};
 
@@ -56,11 +57,11 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
 
 /// Says what helps if the pod of a runner's Job does not start, or has not started before the deadline.
 fn explain_start(observation: &Observation, job: &Value, problem: &mut Problem) {
-    if problem.kind == Kind::JobFailed && rollout::has_passed_deadline(job) {
+    if problem.kind == Kind::JobFailed && Job(job).has_passed_deadline() {
         LATE.clone_into(&mut problem.cause);
     }
     let pods = rollout::pods_of(job, &observation.pods);
-    let cannot_start = pods.is_empty() || pods.iter().any(|pod| pod["status"]["phase"] == "Pending");
+    let cannot_start = pods.is_empty() || pods.iter().any(|pod| Pod(pod).phase() == Phase::Pending);
     if problem.kind != Kind::JobStuck || !cannot_start {
         return;
     }

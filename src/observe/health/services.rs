@@ -9,6 +9,7 @@ use crate::manifest::json::text;
 use crate::model::Values;
 use crate::model::component::COMPONENTS;
 use crate::observe::listener::Advertised;
+use crate::observe::live::Workload;
 use crate::observe::owner::later_editor;
 use crate::observe::read::surroundings::{INGRESS, SERVICE, SLICE, Surroundings};
 use crate::observe::rollout::pods_of;
@@ -244,7 +245,9 @@ fn advertised(
     findings: &mut Findings,
 ) {
     // During a roll, pods advertise what their ConfigMap no longer has.
-    if pod::component(workload) != "kafka" || workload["status"]["updatedReplicas"] != workload["spec"]["replicas"] {
+    if pod::component(workload) != "kafka"
+        || Workload(workload).updated_replicas() != Workload(workload).wanted_replicas()
+    {
         return;
     }
     let brokers = Vec::from_iter(pods_of(workload, &observation.pods).into_iter().filter(|pod| pod::is_ready(pod)));

@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use super::kafka::{LOG_SIZE, OFFLINE_DISKS};
 use super::{Findings, Kind, Problem};
-use crate::manifest::json::text;
 use crate::observe::limits::{CERTIFICATE_DAYS, DISK_FILLING_PERCENT, DISK_FULL_PERCENT};
+use crate::observe::live::Pvc;
 use crate::observe::{Fact, Observation, advice, pod};
 
 const DAY: i64 = 86_400;
@@ -46,7 +46,7 @@ pub struct Certificate {
 fn estimate(observation: &Observation, pod: &Value) -> Option<Disk> {
     let size = |disk: &pod::Disk| {
         let claim = observation.claims.iter().find(|claim| Some(pod::name(claim)) == disk.claim)?;
-        u64::try_from(Quantity::parse(text(claim, "/status/capacity/storage"))?.value()).ok()
+        u64::try_from(Quantity::parse(Pvc(claim).capacity())?.value()).ok()
     };
     let disks = pod::disks(pod);
     Some(Disk {

@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kube_verdict::pod::items;
 use serde::Serialize;
 use serde_json::Value;
 
 use super::{Findings, Kind, Layer, Problem};
 use crate::manifest::json::text;
 use crate::observe::cause::{self, Trouble};
+use crate::observe::live::{Job, Pod, Workload};
 use crate::observe::metrics::IS_ACTIVE;
 use crate::observe::read::POD;
-use crate::observe::rollout::{self, has, pods_of};
+use crate::observe::rollout::{self, pods_of};
 use crate::observe::{Fact, Observation, advice, log, pod, roll};
 
 /// A restart is worth a warning for so many seconds.
@@ -58,7 +58,7 @@ pub fn components(observation: &Observation, findings: &mut Findings) -> Vec<Com
         let sees_pods = !observation.unread.contains_key(POD);
         let ready = match sees_pods {
             true => pods.iter().filter(|pod| pod::is_ready(pod)).count() as u64,
-            false => workload["status"]["readyReplicas"].as_u64().unwrap_or(0),
+            false => Workload(workload).ready_replicas(),
         };
         if if sees_pods { lacks_pods(workload, &observation.pods) } else { ready < progress.total } {
             let cause = cause::of_controller(workload, &observation.evidence.events).unwrap_or_default();
@@ -93,7 +93,7 @@ fn layer(pod: &Value, kind: Kind) -> Layer {
 /// True if Kubernetes has not created all pods of a workload, or none of a Job.
 pub fn lacks_pods(object: &Value, pods: &[Value]) -> bool {
     let counts = |pod: &&&Value| object["kind"] == "Job" || pod::is_server(pod);
-    (pods_of(object, pods).iter().filter(counts).count() as u64) < object["spec"]["replicas"].as_u64().unwrap_or(1)
+    (pods_of(object, pods).iter().filter(counts).count() as u64) < Workload(object).wanted_replicas()
 }
 
 fn of_pod(observation: &Observation, pod: &Value) -> Problem {
@@ -147,17 +147,17 @@ fn have_one_other_id(observation: &Observation) -> bool {
 
 /// Warns about a pod that is Ready again after a recent failure.
 fn note_restart(observation: &Observation, pod: &Value, findings: &mut Findings) {
-    for status in items(&pod["status"], "containerStatuses") {
-        let end = &status["lastState"]["terminated"];
-        let is_recent = pod::seconds(text(end, "/finishedAt")).is_some_and(|time| observation.time - time < RECENT);
-        if !is_recent || end["exitCode"] == 0 {
+    for status in Pod(pod).containers() {
+        let Some(end) = status.previous_exit() else { continue };
+        let is_recent = pod::seconds(end.finished_at).is_some_and(|time| observation.time - time < RECENT);
+        if !is_recent || end.code == 0 {
             continue;
         }
         let warning = Problem::new(Kind::Restarted, pod::name(pod), "restarted within the last hour");
-        let warning = warning.next(logs(observation, pod, text(status, "/name"), true));
-        findings.warning(match end["reason"] == "OOMKilled" {
+        let warning = warning.next(logs(observation, pod, status.name(), true));
+        findings.warning(match end.is_out_of_memory() {
             true => warning.cause(&cause::out_of_memory(pod, status)).fix(advice::MORE_MEMORY),
-            false => warning.cause(&format!("exit code {}", end["exitCode"])),
+            false => warning.cause(&format!("exit code {}", end.code)),
         });
     }
 }
@@ -170,14 +170,14 @@ pub fn open_jobs(observation: &Observation) -> Vec<&Value> {
     };
     let jobs = || observation.objects.iter().filter(|object| object["kind"] == "Job" && !pod::is_stopping(object));
     let mut last_ended: BTreeMap<String, &str> = BTreeMap::new();
-    for job in jobs().filter(|job| has(job, "Complete") || has(job, "Failed")) {
+    for job in jobs().filter(|job| Job(job).has_ended()) {
         let latest = last_ended.entry(work(job)).or_default();
         *latest = text(job, "/metadata/creationTimestamp").max(latest);
     }
     let is_current = |job: &&Value| {
         last_ended.get(&work(job)).is_none_or(|latest| text(job, "/metadata/creationTimestamp") >= *latest)
     };
-    jobs().filter(|job| !has(job, "Complete") && job["spec"]["suspend"] != true).filter(is_current).collect()
+    jobs().filter(|job| !Job(job).is_complete() && !Job(job).is_suspended()).filter(is_current).collect()
 }
 
 pub fn jobs(observation: &Observation, findings: &mut Findings) -> Fact<Jobs> {
@@ -186,7 +186,7 @@ pub fn jobs(observation: &Observation, findings: &mut Findings) -> Fact<Jobs> {
     }
     let mut jobs = Jobs::default();
     for job in open_jobs(observation) {
-        let (name, has_failed) = (pod::name(job), has(job, "Failed"));
+        let (name, has_failed) = (pod::name(job), Job(job).has_failed());
         if has_failed { &mut jobs.failed } else { &mut jobs.running }.push(name.to_owned());
         let suspect = cause::suspects(job, &observation.pods).into_iter().next();
         let is_stuck = |pod: &&Value| {

@@ -24,6 +24,7 @@ use super::{Fact, Observation, pod, record};
 use crate::cluster::{Error, ErrorKind, Kubectl, Listing, MOST_AT_ONCE, Query, Result, at_once, both};
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
+use crate::observe::live::Workload;
 use crate::passwords::scrub_messages;
 
 pub(crate) use evidence::{reason, warnings};
@@ -181,8 +182,7 @@ fn of_kind<'l>(listing: &'l Result<Listing>, kind: &str) -> Fact<Vec<&'l Value>>
 fn add_unlabelled(kubectl: &dyn Kubectl, observation: &mut Observation) {
     let lacks_label = |set: &&Value| {
         let has_claims = items(&set["spec"], "volumeClaimTemplates").next().is_some();
-        let lacks_pods =
-            (pods_of(set, &observation.pods).len() as u64) < set["status"]["replicas"].as_u64().unwrap_or(0);
+        let lacks_pods = (pods_of(set, &observation.pods).len() as u64) < Workload(set).existing_replicas();
         set["spec"]["selector"]["matchLabels"][PLATFORM_LABEL].is_null() && (has_claims || lacks_pods)
     };
     let query = |set: &Value| {
@@ -203,11 +203,12 @@ fn add_unlabelled(kubectl: &dyn Kubectl, observation: &mut Observation) {
     }
 }
 
-/// Returns the reason for an unknown fact. Of a refusal, only the missing right is of interest.
+/// Returns the reason for an unknown fact. Of a refusal by RBAC, only the missing right is of interest.
 fn why(error: &Error) -> String {
     let right = error.message.split_once("\" cannot ").and_then(|(_, rest)| rest.split(" in API group").next());
-    match right.filter(|_| error.kind == ErrorKind::Forbidden) {
+    match right {
+        _ if error.kind != ErrorKind::Forbidden || error.message.starts_with(REFUSAL) => error.message.clone(),
         Some(right) => format!("{REFUSAL} {}", right.replace("resource ", "").replace('"', "")),
-        None => error.message.clone(),
+        None => format!("{REFUSAL} make this request: {error}"),
     }
 }

@@ -9,9 +9,9 @@ use serde_json::Value;
 
 use super::survey::{ask, question};
 use crate::cluster::{Exec, Kubectl, at_once};
-use crate::manifest::json::text;
 use crate::model::component::zookeeper::CLIENT_PORT;
 use crate::observe::health::kafka::LOG_SIZE;
+use crate::observe::live::Pod;
 use crate::observe::metrics::{Sample, ZOOKEEPER_OFFSET};
 use crate::observe::{Fact, Observation, pod};
 
@@ -49,7 +49,7 @@ fn of_namespace(namespace: &str) -> Observation {
 /// Asks the nodes that are Ready. One that has not loaded the metadata yet would report the lowest level.
 pub(crate) fn metadata_level(kubectl: &dyn Kubectl, namespace: &str, pods: &[Value]) -> MetadataLevel {
     let nodes: Vec<&Value> = pods.iter().filter(|pod| pod::is_kafka_node(pod) && pod::is_ready(pod)).collect();
-    let of_all = nodes.iter().filter_map(|node| question(node, text(node, "/status/podIP"), false)).collect();
+    let of_all = nodes.iter().filter_map(|node| question(node, Pod(node).ip(), false)).collect();
     let of_itself = |node: &&Value| Vec::from_iter(question(node, "127.0.0.1", true));
     let rounds = nodes.first().map(|first| (first, of_all)).into_iter();
     let rounds = rounds.chain(nodes.iter().rev().take(MOST_TRIES).map(|node| (node, of_itself(node))));
@@ -78,12 +78,7 @@ pub(crate) fn metadata_level(kubectl: &dyn Kubectl, namespace: &str, pods: &[Val
 pub(crate) fn partitions(kubectl: &dyn Kubectl, namespace: &str, pods: &[Value]) -> Fact<Partitions> {
     let brokers: Vec<&Value> = pods.iter().filter(|pod| pod::component(pod) == "kafka" && pod::is_ready(pod)).collect();
     let task = |broker: &&Value| {
-        Some(format!(
-            "partitions {} {} {}",
-            pod::name(broker),
-            text(broker, "/status/podIP"),
-            pod::port(broker, "jolokia")?
-        ))
+        Some(format!("partitions {} {} {}", pod::name(broker), Pod(broker).ip(), pod::port(broker, "jolokia")?))
     };
     let (Some(first), Some(tasks)) = (brokers.first(), brokers.iter().map(task).collect()) else {
         return Fact::Unknown("no broker with Jolokia is Ready".to_owned());
@@ -123,8 +118,7 @@ pub(crate) fn ensemble_obstacle(
     servers: &[&Value],
 ) -> Fact<Option<String>> {
     let others = servers.iter().filter(|server| pod::name(server) != pod::name(next));
-    let tasks =
-        others.map(|server| format!("zookeeper {} {} {CLIENT_PORT}", pod::name(server), text(server, "/status/podIP")));
+    let tasks = others.map(|server| format!("zookeeper {} {} {CLIENT_PORT}", pod::name(server), Pod(server).ip()));
     // In the pods of cp-helm-charts, an exporter comes first.
     let is_server = |container: &&Value| items(container, "ports").any(|port| port["containerPort"] == CLIENT_PORT);
     let mut asking = next.clone();

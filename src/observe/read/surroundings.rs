@@ -78,7 +78,7 @@ pub(super) fn read(kubectl: &dyn Kubectl, observation: &Observation, listed: &Ar
     let unlabelled_claims = unlabelled_claims(kubectl, observation);
     let owned = |kind| (kind, of_kind(listed(), kind).map(|all| all.iter().copied().cloned().collect()));
     let maps = of_kind(listed(), CONFIG_MAP);
-    let config_maps = maps.map(|all| all.iter().copied().map(outline).collect());
+    let config_maps = maps.map(|all| all.iter().copied().map(Outline::new).collect());
     let objects = KINDS.map(owned).into();
     let mut found = Surroundings { objects, config_maps, secrets, unlabelled_claims, values: None, inspections };
     let lacks_workload = |service: &Value| observation.owns(service) && observation.twin_workload(service).is_none();
@@ -90,17 +90,6 @@ pub(super) fn read(kubectl: &dyn Kubectl, observation: &Observation, listed: &Ar
         });
     }
     found
-}
-
-/// Returns the name and the keys of a listed object, and whether it is being deleted.
-pub fn outline(object: &Value) -> Outline {
-    let entries = ["data", "binaryData"].into_iter().filter_map(|part| object[part].as_object()).flatten();
-    Outline {
-        name: pod::name(object).to_owned(),
-        keys: entries.map(|(key, _)| key.clone()).collect(),
-        is_deleted: pod::is_stopping(object),
-        ..Outline::default()
-    }
 }
 
 fn secrets(kubectl: &dyn Kubectl, observation: &Observation) -> Fact<Vec<Outline>> {

@@ -16,6 +16,7 @@ use crate::cluster::{ErrorKind, Exec, Kubectl, Result};
 use crate::manifest::json::text;
 use crate::observe::health::network::barriers;
 use crate::observe::health::storage::may_be_full;
+use crate::observe::live::Pod;
 use crate::observe::{Fact, Observation, pod};
 
 /// Longer than the script waits for a peer.
@@ -77,7 +78,7 @@ fn first_round(running: &[Value], depth: Depth) -> Round<'_> {
     let mut round = Round::default();
     let mut askers: BTreeMap<Option<&str>, &Value> = BTreeMap::new();
     for pod in running {
-        let Some(task) = question(pod, text(pod, "/status/podIP"), false) else { continue };
+        let Some(task) = question(pod, Pod(pod).ip(), false) else { continue };
         let cluster = (pod::component(pod) == "connect").then(|| pod::label(pod, "cpgen.dev/cluster"));
         round.enter(askers.entry(cluster).or_insert(pod)).push(task);
     }
@@ -142,7 +143,7 @@ fn second_round<'v>(observation: &Observation, running: &'v [Value]) -> Round<'v
     }
     let barriers = observation.surroundings.iter().flat_map(|around| barriers(observation, around));
     for barrier in barriers.take(MOST_AT_ONCE) {
-        let task = format!("dial {} {} {}", barrier.key(), text(barrier.to, "/status/podIP"), barrier.port);
+        let task = format!("dial {} {} {}", barrier.key(), Pod(barrier.to).ip(), barrier.port);
         if let Some(pod) = candidates().find(|pod| pod::name(pod) == pod::name(barrier.from)) {
             round.enter(pod).push(task);
         }

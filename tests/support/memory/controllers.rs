@@ -65,6 +65,11 @@ impl World {
                 self.store(object);
             }
         }
+        if let Some(cleaned) = &mut self.cleaned_jobs {
+            let ended =
+                self.objects.extract_if(.., |name, job| name.kind == "job" && job["status"]["conditions"].is_array());
+            cleaned.extend(ended.map(|(_, job)| job));
+        }
         self.replicate();
         self.versions > before
     }
@@ -235,7 +240,8 @@ impl World {
             }
             return json!({ "active": 1, "steps": steps + 1 });
         }
-        if steps < 2 || stage != "backup" && !self.is_kafka_up() {
+        let awaits_isrs = stage == "health" && self.kafka.as_ref().is_some_and(|kafka| !kafka.behind.is_empty());
+        if steps < 2 || awaits_isrs || stage != "backup" && !self.is_kafka_up() {
             return json!({ "active": 1, "steps": 2.min(steps + 1) });
         }
         if self.failing == Some(stage) {

@@ -43,6 +43,17 @@ pub enum Event {
     FailBefore,
     /// The call has its effect, and its answer is lost.
     FailAfter,
+    Outage(Outage),
+}
+
+/// All calls fail for a while.
+#[derive(Clone)]
+pub struct Outage {
+    pub length: Duration,
+    /// True if the first of them has its effect.
+    pub has_effect: bool,
+    /// What somebody else does during it.
+    pub meanwhile: Option<Box<Event>>,
 }
 
 /// What a run has seen and done.
@@ -59,6 +70,8 @@ pub(super) struct Witness {
     is_excused: bool,
     /// True after a [`Event::LoseLease`], which nothing shows until the next call about the Lease.
     is_robbed: bool,
+    /// The end of an [`Outage`].
+    outage_end: Duration,
 }
 
 fn is_bookkeeping(name: &ObjectRef) -> bool {
@@ -116,8 +129,14 @@ impl State {
         let number = self.witness.moments.len();
         self.witness.moments.push(moment);
         let (_, event) = self.witness.event.take_if(|(due, _)| *due == number)?;
+        self.let_happen(&event);
+        self.witness.is_excused = true;
+        Some(event)
+    }
+
+    fn let_happen(&mut self, event: &Event) {
         let world = &mut self.world;
-        match &event {
+        match event {
             Event::Scale => world.edit("statefulset.apps/orders-kafka", |set| {
                 set["spec"]["replicas"] = (set["spec"]["replicas"].as_u64().unwrap() + 2).into();
             }),
@@ -144,18 +163,21 @@ impl State {
                 self.witness.slept = world.run_with(&**command, End::Never).time + Duration::from_secs(60);
             }
             Event::FailBefore | Event::FailAfter => {}
+            Event::Outage(outage) => {
+                self.witness.outage_end = self.time + outage.length;
+                outage.meanwhile.iter().for_each(|event| self.let_happen(event));
+            }
         }
-        self.witness.is_excused = true;
-        Some(event)
     }
 
     /// Answers a call, with the event that is due at it.
     pub(super) fn disturbed<T>(&mut self, moment: Moment, answer: impl FnOnce(&mut State) -> Result<T>) -> Result<T> {
-        let lost = Err(Error::new(ErrorKind::Unavailable, "the connection is lost"));
+        let lost = Err(Error::new(ErrorKind::Unavailable, "Unable to connect to the server: EOF"));
         let (known, writes) = (self.world.violations.len(), self.writes);
         let result = match self.begin(moment) {
             Some(Event::FailBefore) => lost,
-            Some(Event::FailAfter) => answer(self).and(lost),
+            Some(Event::FailAfter | Event::Outage(Outage { has_effect: true, .. })) => answer(self).and(lost),
+            _ if self.time < self.witness.outage_end => lost,
             _ => answer(self),
         };
         if self.witness.is_excused {

@@ -17,7 +17,7 @@ use cpgen::commands::{Failure, Host};
 use serde_json::Value;
 
 #[allow(unused_imports, reason = "the proofs share this module, and do not interfere")]
-pub use interference::{Event, Moment};
+pub use interference::{Event, Moment, Outage};
 #[allow(unused_imports, reason = "the proofs have no slow pods")]
 pub use kafka::{Kafka, SlowStart};
 pub use server::Manager;
@@ -60,6 +60,8 @@ pub struct World {
     pub undeletable: Option<&'static str>,
     /// True while the disruption budgets allow no eviction.
     pub is_budget_spent: bool,
+    /// With it, each Job is deleted as it ends, and kept here.
+    pub cleaned_jobs: Option<Vec<Value>>,
     /// These Secrets do not exist.
     pub missing_secrets: &'static [&'static str],
     /// The objects that runs have applied, whether or not that has changed them.
@@ -77,7 +79,7 @@ pub enum End {
     AfterWrites(usize),
     /// It is killed after the first call with a change that no such run has made before, or within it after a StatefulSet.
     AtNewWrite,
-    /// It is killed after this many calls of `kubectl apply` that are no dry run.
+    /// It is killed after this many applies of manifests that are no dry run.
     AfterApplies(usize),
     /// The user presses Ctrl-C when it has printed this text.
     InterruptedAt(&'static str),

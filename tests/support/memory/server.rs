@@ -311,7 +311,7 @@ impl Kubectl for Memory {
                 .world
                 .sent
                 .extend(objects.iter().filter(|_| !mode.is_dry_run).map(|one| ObjectRef::of(one).to_string()));
-            state.applies += usize::from(!mode.is_dry_run);
+            state.applies += usize::from(!mode.is_dry_run && mode.manager() != "cpgen");
             state.is_dead |= state.end == End::AfterApplies(state.applies);
             let stored = objects.iter().filter_map(|manifest| state.world.objects.get(&ObjectRef::of(manifest)));
             result.map(|()| state.witness.see(stored.cloned().collect()))
@@ -395,6 +395,11 @@ impl Kubectl for Memory {
             let answer = state.world.survey(request.arguments).filter(|_| is_open);
             answer.ok_or(Error::new(ErrorKind::Unavailable, "no process runs here"))
         })
+    }
+
+    fn deleted_job(&self, seen: &Value) -> Result<Option<Value>> {
+        let is_seen = |job: &&Value| job["metadata"]["uid"] == seen["metadata"]["uid"];
+        self.read("", |state| Ok(state.world.cleaned_jobs.iter().flatten().find(is_seen).cloned()))
     }
 
     /// The controllers take one step in each second.

@@ -1,6 +1,6 @@
 //! The machine on which a run happens: its clock, its user and its terminal.
 
-use std::io::{self, IsTerminal, Write};
+use std::io::{self, IsTerminal};
 use std::process::Command;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -10,8 +10,10 @@ use std::time::{Duration, Instant};
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;
 
+use crate::terminal::screen;
+
 /// How often a run that waits looks for Ctrl-C.
-pub(super) const TICK: Duration = Duration::from_millis(250);
+pub(crate) const TICK: Duration = Duration::from_millis(250);
 
 /// What a run needs beside the cluster. It is public only for the tests, whose clock never waits.
 pub trait Host: Sync {
@@ -41,12 +43,18 @@ pub trait Host: Sync {
 }
 
 /// The real machine.
+#[derive(Clone, Debug)]
 pub(crate) struct System {
     started: Instant,
     is_interrupted: Arc<AtomicBool>,
 }
 
 impl System {
+    /// For a command that Ctrl-C may end at once.
+    pub fn without_signals() -> System {
+        System { started: Instant::now(), is_interrupted: Arc::default() }
+    }
+
     /// From now on, the first Ctrl-C or SIGTERM only asks the run to end. The second one ends the process.
     pub fn new() -> System {
         let is_interrupted = Arc::new(AtomicBool::new(false));
@@ -94,7 +102,7 @@ impl Host for System {
     }
 
     fn print(&self, text: &str) {
-        let _ = io::stderr().write_all(text.as_bytes());
+        screen::print(text);
     }
 
     fn has_screen(&self) -> bool {

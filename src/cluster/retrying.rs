@@ -1,0 +1,124 @@
+//! A [`Kubectl`] whose reads and dry runs outlast an outage.
+//!
+//! It tries each write once. Only the caller knows what has to hold before another try: see `apply::writer`.
+
+use std::time::Duration;
+
+use serde_json::Value;
+
+use super::{
+    ApplyMode, Cascade, Exec, Failure, Kubectl, Listing, Logs, ObjectRef, Outline, Patch, Patience, Query, Result,
+    Server,
+};
+use crate::host::Host;
+
+pub(crate) struct Retrying<'a> {
+    kubectl: &'a dyn Kubectl,
+    pub patience: Patience<'a>,
+}
+
+impl<'a> Retrying<'a> {
+    pub fn new(kubectl: &'a dyn Kubectl, host: &'a dyn Host) -> Retrying<'a> {
+        Retrying { kubectl, patience: Patience::new(host) }
+    }
+
+    /// Returns the cluster for a call that must not be repeated.
+    pub fn once(&self) -> &dyn Kubectl {
+        self.kubectl
+    }
+
+    fn read<T>(&self, call: impl Fn() -> Result<T>) -> Result<T> {
+        self.patience.repeat(|_| call()).inspect(|_| self.patience.note_answer())
+    }
+
+    /// Does not wait for a pod or a kubelet that fails. That is a finding, which `cpgen status` has to report at once.
+    fn read_from_pod(&self, call: impl Fn() -> Result<String>) -> Result<String> {
+        self.patience.repeat(|_| match call() {
+            Err(error) if error.outage().is_some() && error.is_unserved() => Err(error),
+            answer => Ok(answer),
+        })?
+    }
+
+    fn write<T>(&self, is_dry_run: bool, call: impl Fn() -> Result<T>) -> Result<T> {
+        if is_dry_run { self.read(call) } else { call() }
+    }
+}
+
+impl Kubectl for Retrying<'_> {
+    fn server(&self) -> Result<Server> {
+        self.read(|| self.kubectl.server())
+    }
+
+    /// The kubeconfig answers this and the next call, so they do not show that the cluster answers.
+    fn url(&self) -> Result<Option<String>> {
+        self.patience.repeat(|_| self.kubectl.url())
+    }
+
+    fn default_namespace(&self) -> Result<String> {
+        self.patience.repeat(|_| self.kubectl.default_namespace())
+    }
+
+    fn served<'k>(&self, kinds: &[&'k str]) -> Result<Vec<&'k str>> {
+        self.read(|| self.kubectl.served(kinds))
+    }
+
+    fn list(&self, query: &Query) -> Result<Listing> {
+        self.read(|| self.kubectl.list(query))
+    }
+
+    fn list_large(&self, query: &Query) -> Result<Listing> {
+        self.read(|| self.kubectl.list_large(query))
+    }
+
+    fn get(&self, namespace: &str, names: &[ObjectRef]) -> Result<Vec<Value>> {
+        self.read(|| self.kubectl.get(namespace, names))
+    }
+
+    fn outlines(&self, namespace: &str, kind: &str, names: &[&str]) -> Result<Vec<Outline>> {
+        self.read(|| self.kubectl.outlines(namespace, kind, names))
+    }
+
+    fn apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
+        self.write(mode.is_dry_run, || self.kubectl.apply(namespace, objects, mode))
+    }
+
+    fn apply_and_read(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<Vec<Value>> {
+        self.write(mode.is_dry_run, || self.kubectl.apply_and_read(namespace, objects, mode))
+    }
+
+    fn create(&self, namespace: &str, objects: &[&Value], is_dry_run: bool) -> Result<()> {
+        self.write(is_dry_run, || self.kubectl.create(namespace, objects, is_dry_run))
+    }
+
+    fn patch(&self, namespace: &str, name: &ObjectRef, patch: &Patch) -> Result<()> {
+        self.kubectl.patch(namespace, name, patch)
+    }
+
+    fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
+        self.kubectl.delete(namespace, names, cascade)
+    }
+
+    fn delete_seen(&self, namespace: &str, seen: &[&Value], cascade: Cascade) -> Result<()> {
+        self.kubectl.delete_seen(namespace, seen, cascade)
+    }
+
+    fn evict(&self, namespace: &str, pod: &Value) -> Result<bool> {
+        self.kubectl.evict(namespace, pod)
+    }
+
+    fn logs(&self, request: &Logs) -> Result<String> {
+        self.read_from_pod(|| self.kubectl.logs(request))
+    }
+
+    fn exec(&self, request: &Exec) -> Result<String> {
+        self.read_from_pod(|| self.kubectl.exec(request))
+    }
+
+    fn has_changed(&self, query: &Query, longest: Duration) -> bool {
+        self.kubectl.has_changed(query, longest)
+    }
+
+    fn deleted_job(&self, seen: &Value) -> Result<Option<Value>> {
+        self.read(|| self.kubectl.deleted_job(seen))
+    }
+}
