@@ -20,6 +20,7 @@ trials![
     modules_pin_their_versions,
     clients_of_kubernetes_share_its_compiled_packages,
     commands_of_confluents_images_are_there,
+    the_gateway_passes_vet,
     the_recorder_passes_its_own_tests;
     long: the_add_ons_pass_vet,
 ];
@@ -150,9 +151,17 @@ fn the_recorder_passes_its_own_tests() {
     }
 }
 
+fn the_gateway_passes_vet() {
+    assert_vetted("proof/real/go/gateway");
+}
+
 /// `go vet` compiles all dependencies, which only the long run builds.
 fn the_add_ons_pass_vet() {
-    let module = project("proof/real/go/add-ons");
+    assert_vetted("proof/real/go/add-ons");
+}
+
+fn assert_vetted(folder: &str) {
+    let module = project(folder);
     let vet = crate::go::output(Command::new("go").args(["vet", "./..."]).current_dir(module));
     assert!(vet.status.success(), "{}", String::from_utf8_lossy(&vet.stderr));
 }

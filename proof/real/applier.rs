@@ -1,6 +1,7 @@
 //! `cpgen apply` as a process that cases watch and kill.
 
 use std::fs::{self, File};
+use std::os::unix::process::CommandExt;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -28,14 +29,19 @@ impl Applier {
 
     /// The same for `rollback`, `restart` and `uninstall`.
     pub fn command(cluster: &Cluster, verb: &str, arguments: &[&str]) -> Result<Applier> {
-        static RUNS: AtomicU32 = AtomicU32::new(1);
-        let log = cluster.folder().join(format!("logs/apply-{:02}.log", RUNS.fetch_add(1, Ordering::Relaxed)));
         let mut command = cluster.command(executable())?;
-        command.args([verb, "--yes"]).args(arguments).current_dir(cluster.folder()).stdin(Stdio::null());
+        command.args([verb, "--yes"]).args(arguments).current_dir(cluster.folder());
         if !arguments.contains(&"--timeout") {
             command.args(["--timeout", "6m"]);
         }
-        Ok(Applier { child: command.stderr(File::create(&log)?).spawn()?, log })
+        Applier::spawn(cluster, &mut command)
+    }
+
+    /// Starts a command in a process group of its own, as a shell does.
+    pub fn spawn(cluster: &Cluster, command: &mut Command) -> Result<Applier> {
+        static RUNS: AtomicU32 = AtomicU32::new(1);
+        let log = cluster.folder().join(format!("logs/apply-{:02}.log", RUNS.fetch_add(1, Ordering::Relaxed)));
+        Ok(Applier { child: command.process_group(0).stdin(Stdio::null()).stderr(File::create(&log)?).spawn()?, log })
     }
 
     /// Starts it with the values of a platform.
@@ -48,10 +54,10 @@ impl Applier {
         fs::read_to_string(&self.log).unwrap_or_default()
     }
 
-    /// Sends the signal of Ctrl-C.
+    /// Sends the signal of Ctrl-C to the whole process group, as a terminal does.
     pub fn interrupt(&self) -> Result<()> {
         ensure!(
-            Command::new("kill").args(["-INT", &self.child.id().to_string()]).status()?.success(),
+            Command::new("kill").args(["-INT", "--", &format!("-{}", self.child.id())]).status()?.success(),
             "kill has failed"
         );
         Ok(())

@@ -11,6 +11,7 @@ mod client;
 pub mod cluster;
 mod gitops;
 pub mod lanes;
+mod laptop;
 mod platform;
 pub mod prometheus;
 mod sandbox;

@@ -20,6 +20,7 @@ const STEPS: &[(&str, &str, &str)] = &[
     ("coredns", "CoreDNS", "half a minute"),
     ("pause", "the pause container", "a few seconds"),
     ("recorder", "the recorder", "a few seconds"),
+    ("gateway", "the gateway", "a few seconds"),
     ("prometheus", "Prometheus", "2 minutes"),
     ("prometheus-operator", "the Prometheus Operator", "4 minutes"),
     ("alertmanager", "Alertmanager", "1 minute"),

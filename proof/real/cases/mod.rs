@@ -12,6 +12,7 @@ mod booting;
 mod company;
 mod confluent;
 mod connecting;
+mod connection;
 mod documented;
 mod failing;
 mod failover;
@@ -24,10 +25,12 @@ mod judging;
 mod migrating;
 mod minimal_plans;
 mod mistakes;
+mod needs;
 mod nodes;
 mod old;
 mod operating;
 mod overlapping_faults;
+mod pace;
 mod planning;
 mod provisioning;
 mod quorum;
@@ -44,7 +47,6 @@ mod tiering;
 mod upgrading;
 mod watching;
 
-use std::collections::BTreeSet;
 use std::process::ExitCode;
 use std::sync::Mutex;
 use std::time::Instant;
@@ -54,13 +56,14 @@ use libtest_mimic::{Arguments, Failed, Trial};
 
 use crate::long::{self, Attempt};
 use crate::real::Scope;
-use crate::real::build::{self, Line, Minor};
+use crate::real::build::Minor;
 use crate::real::cluster::Cluster;
-use crate::real::cluster::process::{at_once, tail};
+use crate::real::cluster::process::tail;
 use crate::real::platform::remove_namespaces;
 use crate::real::sandbox::Part;
 use crate::real::stand::Stand;
 use crate::real::{lanes, table};
+pub use needs::prepare;
 
 /// A test on a real Kubernetes.
 pub struct Case {
@@ -131,6 +134,7 @@ pub const CASES: &[&[Case]] = &[
     helm::CASES,
     scheduling::CASES,
     applying::CASES,
+    connection::CASES,
     company::CASES,
     booting::CASES,
     watching::CASES,
@@ -157,6 +161,7 @@ pub const CASES: &[&[Case]] = &[
     tiering::CASES,
     confluent::CASES,
     status::CASES,
+    pace::CASES,
     incidents::CASES,
     failover::CASES,
     backup::CASES,
@@ -194,98 +199,6 @@ pub fn chosen(scope: Scope, arguments: &Arguments) -> Vec<(&'static Case, Minor)
     let Some(sandbox) = Part::of_process() else { return all };
     let parts = lanes::assign(&all, lanes::is_side_by_side());
     all.into_iter().zip(parts).filter(|(_, part)| *part == sandbox).map(|(case, _)| case).collect()
-}
-
-/// The cases that run the Prometheus Operator.
-const WITH_OPERATOR: [&str; 4] = ["watching::", "alerting::", "rolling::kraft", "rolling::zookeeper"];
-
-/// The cases that import the images of a further line.
-const WITH_IMAGES: [(&str, Line); 6] = [
-    ("old::6_1", Line::V6_1),
-    ("old::6_2", Line::V6_2),
-    ("old::7_4", Line::V7_4),
-    ("takeover::", Line::V6_1),
-    ("takeover::to_8_4", Line::V8_4),
-    ("quorum::unregistered", Line::V8_4),
-];
-
-/// Builds everything that these cases need, so that nothing is built while a case runs.
-pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
-    at_once(&[download, prepare_programs], |prepare| prepare(chosen))?;
-    // This starts brokers, which could time out beside the compiler.
-    if has_real_nodes(chosen) {
-        build::store()?;
-    }
-    for line in further_lines(chosen) {
-        build::image(line)?;
-    }
-    Ok(())
-}
-
-fn has_real_nodes(chosen: &[(&Case, Minor)]) -> bool {
-    chosen.iter().any(|(case, _)| matches!(case.shape, Shape::Real(_)))
-}
-
-fn further_lines(chosen: &[(&Case, Minor)]) -> impl Iterator<Item = Line> {
-    let is_chosen = |start: &str| chosen.iter().any(|(case, _)| case.name.starts_with(start));
-    WITH_IMAGES.into_iter().filter(move |(start, _)| is_chosen(start)).map(|(_, line)| line)
-}
-
-/// Has all calls of Maven, whose local repository takes one writer at a time.
-fn download(chosen: &[(&Case, Minor)]) -> Result<()> {
-    if has_real_nodes(chosen) {
-        [Line::V7, Line::V8].into_iter().chain(further_lines(chosen)).try_for_each(build::download)?;
-    }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("tiering::")) {
-        tiering::STORAGE.download()?;
-    }
-    Ok(())
-}
-
-fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
-    let needs: BTreeSet<(Minor, Shape)> = chosen.iter().map(|(case, minor)| (*minor, case.shape)).collect();
-    for (minor, shape) in needs {
-        build::kubernetes(minor)?;
-        build::etcd()?;
-        match shape {
-            Shape::ControlPlane => {
-                build::kubernetes(Minor::Newest)?;
-                build::oracle(minor.number())?;
-            }
-            Shape::Simulated => {
-                build::kwok()?;
-                build::kwok_stages()?;
-            }
-            Shape::Real(_) => {
-                build::coredns()?;
-            }
-        }
-    }
-    if chosen.iter().any(|(case, _)| WITH_OPERATOR.iter().any(|start| case.name.starts_with(start))) {
-        build::go::build("prometheus-operator")?;
-        build::go::source_of("prometheus-operator")?;
-        build::go::build("prometheus")?;
-    }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("applications::")) {
-        build::conda::kcat()?;
-    }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("backup::") || case.name == "minimal_plans::restore") {
-        build::go::source_of("snapshots")?;
-    }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("gitops::") && case.name != "gitops::flux") {
-        crate::real::gitops::argocd::programs()?;
-    }
-    if chosen
-        .iter()
-        .any(|(case, _)| ["gitops::flux", "strict::cert_manager", "applications::issued"].contains(&case.name))
-    {
-        build::go::build("add-ons")?;
-        build::go::source_of("add-ons")?;
-    }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("helm::") || case.name.starts_with("removing::")) {
-        crate::helm::program()?;
-    }
-    Ok(())
 }
 
 /// The cluster of the last case. The next one takes it over if it fits.

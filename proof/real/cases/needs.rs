@@ -1,0 +1,105 @@
+//! The programs and images that cases need.
+
+use std::collections::BTreeSet;
+
+use anyhow::Result;
+
+use super::{Case, Shape, tiering};
+use crate::real::build::{self, Line, Minor};
+use crate::real::cluster::process::at_once;
+
+/// The cases that run the Prometheus Operator.
+const WITH_OPERATOR: [&str; 4] = ["watching::", "alerting::", "rolling::kraft", "rolling::zookeeper"];
+
+/// The cases that import the images of a further line.
+const WITH_IMAGES: [(&str, Line); 6] = [
+    ("old::6_1", Line::V6_1),
+    ("old::6_2", Line::V6_2),
+    ("old::7_4", Line::V7_4),
+    ("takeover::", Line::V6_1),
+    ("takeover::to_8_4", Line::V8_4),
+    ("quorum::unregistered", Line::V8_4),
+];
+
+/// Builds everything that these cases need, so that nothing is built while a case runs.
+pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
+    at_once(&[download, prepare_programs], |prepare| prepare(chosen))?;
+    // This starts brokers, which could time out beside the compiler.
+    if has_real_nodes(chosen) {
+        build::store()?;
+    }
+    for line in further_lines(chosen) {
+        build::image(line)?;
+    }
+    Ok(())
+}
+
+/// True if the name of a chosen case begins with one of `prefixes`.
+fn has_any(chosen: &[(&Case, Minor)], prefixes: &[&str]) -> bool {
+    chosen.iter().any(|(case, _)| prefixes.iter().any(|prefix| case.name.starts_with(prefix)))
+}
+
+fn has_real_nodes(chosen: &[(&Case, Minor)]) -> bool {
+    chosen.iter().any(|(case, _)| matches!(case.shape, Shape::Real(_)))
+}
+
+fn further_lines(chosen: &[(&Case, Minor)]) -> impl Iterator<Item = Line> {
+    WITH_IMAGES.into_iter().filter(move |(start, _)| has_any(chosen, &[start])).map(|(_, line)| line)
+}
+
+/// Has all calls of Maven, whose local repository takes one writer at a time.
+fn download(chosen: &[(&Case, Minor)]) -> Result<()> {
+    if has_real_nodes(chosen) {
+        [Line::V7, Line::V8].into_iter().chain(further_lines(chosen)).try_for_each(build::download)?;
+    }
+    if has_any(chosen, &["tiering::"]) {
+        tiering::STORAGE.download()?;
+    }
+    Ok(())
+}
+
+fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
+    let needs: BTreeSet<(Minor, Shape)> = chosen.iter().map(|(case, minor)| (*minor, case.shape)).collect();
+    for (minor, shape) in needs {
+        build::kubernetes(minor)?;
+        build::etcd()?;
+        match shape {
+            Shape::ControlPlane => {
+                build::kubernetes(Minor::Newest)?;
+                build::oracle(minor.number())?;
+            }
+            Shape::Simulated => {
+                build::kwok()?;
+                build::kwok_stages()?;
+            }
+            Shape::Real(_) => {
+                build::coredns()?;
+            }
+        }
+    }
+    if has_any(chosen, &WITH_OPERATOR) {
+        build::go::build("prometheus-operator")?;
+        build::go::source_of("prometheus-operator")?;
+        build::go::build("prometheus")?;
+    }
+    if has_any(chosen, &["applications::"]) {
+        build::conda::kcat()?;
+    }
+    if has_any(chosen, &["backup::", "minimal_plans::restore"]) {
+        build::go::source_of("snapshots")?;
+    }
+    if chosen.iter().any(|(case, _)| case.name.starts_with("gitops::") && case.name != "gitops::flux") {
+        crate::real::gitops::argocd::programs()?;
+    }
+    if has_any(chosen, &["gitops::flux", "strict::cert_manager", "applications::issued"]) {
+        build::go::build("add-ons")?;
+        build::go::source_of("add-ons")?;
+    }
+    if has_any(chosen, &["connection::"]) {
+        build::go::build("gateway")?;
+    }
+    if has_any(chosen, &["helm::", "removing::", "pace::"]) {
+        crate::helm::program()?;
+    }
+    Ok(())
+}

@@ -1,0 +1,3 @@
+module cpgen.test/gateway
+
+go 1.26.0
