@@ -15,11 +15,13 @@ use std::os::unix::net::UnixStream;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitCode, Stdio};
+use std::sync::Arc;
 use std::sync::mpsc::channel;
 use std::time::Duration;
 use std::{env, thread};
 
 use rustix::process::{Signal, kill_current_process_group, setsid};
+use signal_hook::consts::SIGTERM;
 use tempfile::TempDir;
 
 use crate::cluster::Target;
@@ -31,6 +33,8 @@ const FLAG: &str = "--keep-kubectl-proxy";
 const SOCKET: &str = "api";
 /// How long kubectl may take until it listens. It logs in later, at the first request.
 const START: Duration = Duration::from_secs(10);
+/// How long a wrapper may take to end.
+const STOP: Duration = Duration::from_secs(2);
 const POLL: Duration = Duration::from_millis(5);
 
 /// A running proxy. Dropping it ends the proxy.
@@ -92,14 +96,23 @@ pub fn run_if_keeper() -> Option<ExitCode> {
 
 fn keep(folder: &Path, kubectl: &mut Command) -> io::Result<()> {
     setsid()?;
+    // The keeper outlives its own signal, so that it can wait for kubectl.
+    signal_hook::flag::register(SIGTERM, Arc::default())?;
     let mut lifeline = File::from(io::stdout().as_fd().try_clone_to_owned()?);
     let mut proxy = kubectl.stdout(Stdio::null()).spawn()?;
-    let (end_of_cpgen, ends) = channel();
+    let ((end_of_cpgen, ends), (reaper, reaped)) = (channel(), channel());
     let end_of_proxy = end_of_cpgen.clone();
     thread::spawn(move || end_of_cpgen.send(lifeline.read_exact(&mut [0])));
-    thread::spawn(move || end_of_proxy.send(proxy.wait().map(drop)));
+    thread::spawn(move || {
+        let _ = end_of_proxy.send(proxy.wait().map(drop));
+        reaper.send(())
+    });
     let _ = ends.recv();
     let _ = fs::remove_file(folder.join(SOCKET));
     let _ = fs::remove_dir(folder);
-    Ok(kill_current_process_group(Signal::TERM)?)
+    kill_current_process_group(Signal::TERM)?;
+    if reaped.recv_timeout(STOP).is_err() {
+        kill_current_process_group(Signal::KILL)?;
+    }
+    Ok(())
 }
