@@ -77,6 +77,11 @@ const ANNOTATIONS: &[Entry] = &[
         "`on-change`: the name ends in a checksum of its content, so each change starts a new Job.",
     ],
     [
+        "cpgen.dev/roll-batch",
+        "StatefulSets of `kafka` and its pools",
+        "`kafka.rollout.batch`, if it is above 1: the most brokers that cpgen stops together.",
+    ],
+    [
         "cpgen.dev/brokers",
         "StatefulSets of brokers, with `kafka.scaleGuard`",
         "The number of brokers, which outlasts `kubectl scale --replicas=0`.",

@@ -428,6 +428,11 @@ fn pools() -> Vec<Case> {
             json!({ "placement": placement }),
             &[r#""affinity":{"podAffinity":{}}"#, "DoNotSchedule", r#""nodeSelector":{"a":"b"}"#, r#""key":"k""#],
         ),
+        case("rollout.batch", json!({ "rollout": { "batch": 4 } }), |i| {
+            [i.workload(), i.get("StatefulSet", "-own")].iter().all(|set| set["metadata"]["annotations"]["cpgen.dev/roll-batch"] == "4")
+        })
+        .with(pool.clone()),
+        refused("rollout.batch: 0", json!({ "rollout": { "batch": 0 } }), "bad-format"),
         case("rollGate.poolHoldSeconds", json!({ "rollGate": { "poolHoldSeconds": 1000 } }), |i| {
             let pod = &i.get("StatefulSet", "-own")["spec"]["template"]["spec"];
             let of_probe = pod["containers"][0]["livenessProbe"]["terminationGracePeriodSeconds"].as_u64();

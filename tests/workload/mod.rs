@@ -47,6 +47,12 @@ fn tls_and_sasl_show() {
     check(&security::cases());
 }
 
+#[test]
+fn only_brokers_roll_in_batches() {
+    let batch = serde_json::json!({ "rollout": { "batch": 2 } });
+    check(&[case::refused("rollout.batch", batch, "unknown-key").on(&["zookeeper", "kraft", "ksql"])]);
+}
+
 /// Keys that have no effect on purpose, with the reason.
 const WITHOUT_EFFECT: &[(&str, &str)] = &[
     // It has a single pod, so it has no budget.

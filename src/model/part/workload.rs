@@ -110,6 +110,26 @@ pub struct Rollout {
     pub partition: u32,
     /// Start all pods at once, or one after another. Kubernetes does not allow you to change this later.
     pub pod_management: PodManagement,
+    /// The most brokers that cpgen stops together. Only the section `kafka` has this key.
+    #[serde(skip)]
+    pub batch: Count,
+}
+
+/// How the StatefulSets of brokers start and replace their pods.
+// These are the keys of `Kafka::rollout`, whose public type is `Rollout`.
+#[derive(Deserialize, Serialize, JsonSchema)]
+#[serde(remote = "Rollout", default = "Rollout::default", deny_unknown_fields, rename_all = "camelCase")]
+#[schemars(rename = "BrokerRollout")]
+pub(crate) struct BrokerRollout {
+    /// Replace pods automatically, or only when you delete them.
+    strategy: Strategy,
+    /// Update only pods with this number or a higher one: 2 leaves pods 0 and 1 as they are.
+    partition: u32,
+    /// Start all pods at once, or one after another. Kubernetes does not allow you to change this later.
+    pod_management: PodManagement,
+    /// The most brokers that cpgen stops together in `apply`, `rollback`, `restart` and the GitOps runner. The live replica
+    /// lists decide which brokers these are. Changing it restarts nothing.
+    batch: Count,
 }
 
 /// The pod management policies of a StatefulSet.
@@ -134,7 +154,12 @@ pub enum Strategy {
 
 impl Default for Rollout {
     fn default() -> Rollout {
-        Rollout { strategy: Strategy::RollingUpdate, partition: 0, pod_management: PodManagement::default() }
+        Rollout {
+            strategy: Strategy::RollingUpdate,
+            partition: 0,
+            pod_management: PodManagement::default(),
+            batch: Count(1),
+        }
     }
 }
 

@@ -23,6 +23,9 @@ pub const TEAM: &str = "cpgen.dev/team";
 /// The label with the stage of a change for which a Job waits.
 pub const STAGE: &str = "cpgen.dev/stage";
 
+/// The annotation of a StatefulSet with `kafka.rollout.batch`, if that is above 1.
+pub const BATCH_ANNOTATION: &str = "cpgen.dev/roll-batch";
+
 /// `app.kubernetes.io/component` of a Job that a plan adds.
 pub const STAGE_ROLE: &str = "stage";
 

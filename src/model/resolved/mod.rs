@@ -61,10 +61,10 @@ pub(crate) use free_form::{check_pem, move_to_secret};
 pub(crate) use http::reloads_users;
 pub use http::{HttpSecurity, HttpServer, jetty_login};
 pub use instance::{Instance, InstancePlan, unless_set};
+pub(crate) use labels::{BATCH_ANNOTATION, POOL as POOL_LABEL, POOL_ROLE, STAGE_ROLE, TEAM as TEAM_LABEL, all_pools};
 pub use labels::{
     MAIN, PLATFORM as PLATFORM_LABEL, STAGE as STAGE_LABEL, check_keys, check_labels, platform as platform_labels,
 };
-pub(crate) use labels::{POOL as POOL_LABEL, POOL_ROLE, STAGE_ROLE, TEAM as TEAM_LABEL, all_pools};
 pub use naming::{DEPLOYMENT, JOB, STATEFUL_SET, check as check_naming, object_name, release};
 pub(crate) use naming::{headless_service, kept, service as service_name};
 pub use object::TemplateObject;

@@ -12,8 +12,8 @@ use crate::model::component::derived::{install_on_class_path, refuse_derived, st
 use crate::model::part::format::short_label;
 use crate::model::part::resources::HeapRule;
 use crate::model::resolved::{
-    AUTHORIZED, Context, ControllerRole, Controllers, Files, Handler, Instance, InstancePlan, Java, NamedPort,
-    POOL_ROLE, Pool, STATEFUL_SET, affinity, all_pools, env, env_from_field, telemetry_secrets,
+    AUTHORIZED, BATCH_ANNOTATION, Context, ControllerRole, Controllers, Files, Handler, Instance, InstancePlan, Java,
+    NamedPort, POOL_ROLE, Pool, STATEFUL_SET, affinity, all_pools, env, env_from_field, telemetry_secrets,
 };
 
 /// The nodes of one pool, whatever their roles.
@@ -65,7 +65,11 @@ impl<'a> Nodes<'a> {
         let (config, live) = self.files(&plan, &mut instance, findings);
         instance.add_files(context, &plan, config, live, findings);
         install_on_class_path(context, &plan, &own.plugins, &mut instance, findings);
-        instance.objects.push(instance.object(STATEFUL_SET, Map::new()));
+        let mut stateful_set = instance.object(STATEFUL_SET, Map::new());
+        if own.rollout.batch.0 > 1 {
+            stateful_set.annotations.insert(BATCH_ANNOTATION.to_owned(), own.rollout.batch.0.to_string());
+        }
+        instance.objects.push(stateful_set);
         if self.has_jolokia() {
             instance.ports.push(NamedPort::new("jolokia", own.roll_gate.port.0));
         }

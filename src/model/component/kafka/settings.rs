@@ -15,7 +15,7 @@ use crate::model::part::probe::{Probe, Probes};
 use crate::model::part::resources::Resources;
 use crate::model::part::role::Role;
 use crate::model::part::settings::component;
-use crate::model::part::workload::{Rollout, Workload};
+use crate::model::part::workload::{BrokerRollout, Rollout, Workload};
 use crate::model::resolved::Files;
 use crate::model::section::Metadata;
 
@@ -77,6 +77,7 @@ component! {
     /// An admission policy that lets the API server refuse a scale-down of brokers that are not drained.
     scale_guard: ScaleGuard = ScaleGuard::default(),
     /// How the StatefulSet starts and replaces pods.
+    #[serde(with = "BrokerRollout")]
     rollout: Rollout = Rollout::default(),
 }
 
