@@ -55,6 +55,8 @@ stop_if_removed() {
   await_services
   while [ ! -e /tmp/stop ] && is_removed; do
     echo "the platform is removed, and its nodes stop together" >/tmp/hold
+    # The time limit of the hook may come before that second.
+    trap ': >/tmp/all-stop; exit' TERM
     printf -v now '%(%s)T' -1
     if ((now < second - 6)); then
       sleep 1
@@ -65,8 +67,10 @@ stop_if_removed() {
       release
     fi
   done
+  trap - TERM
 }
 
+keep_time_limit
 is_open 127.0.0.1 "$CPGEN_READY_PORT" || { await_handler; exit; }
 [ -e /tmp/without-jolokia ] && release
 if is_planned_stop; then

@@ -14,6 +14,7 @@ last_brokers() {
   ! is_removed || echo "the platform is removed, and its brokers stop first"
 }
 
+keep_time_limit
 read -r first </etc/cpgen/live/members
 hold "${first##*:}" is_voting last_brokers
 : >/tmp/hold

@@ -17,6 +17,14 @@ await_handler() {
   return 0
 }
 
+# keep_time_limit: if the hook has a limit, runs it again under that limit, and exits. A peer that hangs cannot delay the end.
+keep_time_limit() {
+  [[ -s /etc/cpgen/live/hook-seconds && -z ${CPGEN_HAS_TIME_LIMIT:-} ]] || return 0
+  CPGEN_HAS_TIME_LIMIT=1 timeout "$(</etc/cpgen/live/hook-seconds)" bash "$0" &>/dev/null || await_handler
+  : >/tmp/hold
+  exit 0
+}
+
 # is_planned_stop: whether a backup or `cpgen uninstall` stops all nodes at once.
 is_planned_stop() {
   [ "$(cat /etc/cpgen/live/stop-until 2>/dev/null)" -gt "$(printf '%(%s)T' -1)" ] 2>/dev/null

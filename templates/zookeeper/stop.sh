@@ -5,5 +5,6 @@ set -u
 . /etc/cpgen/live/stopping.sh
 . /etc/cpgen/live/majority.sh
 
+keep_time_limit
 hold 2181 is_serving
 : >/tmp/hold

@@ -160,6 +160,33 @@ fn a_node_that_is_given_its_turn_waits_only_for_obstacles() {
     }
 }
 
+/// `timeout` reads the real clock, so these hooks really wait.
+#[test]
+fn a_notice_ends_every_wait_of_a_hook() {
+    let hangs = "is_open() { [ $1 = 127.0.0.1 ] || sleep 100; }; is_serving() { sleep 100; }";
+    let is_needed = following([0, 0]);
+    for (why, script, network, marker, limit, seconds) in [
+        ("the long hold", "kafka", is_needed.as_str(), "empty", "1", 1..30),
+        ("the turn of its pool", "kafka", "", "empty", "1", 1..30),
+        ("a broker hangs", "kafka", hangs, "empty", "1", 1..30),
+        ("a controller hangs", "kraft", hangs, "empty", "1", 1..30),
+        ("a server hangs", "zookeeper", hangs, "empty", "1", 1..30),
+        ("it has its turn", "kafka", "", "turn", "60", 0..30),
+        ("the user has decided", "kafka", &is_needed, "stop", "60", 0..30),
+    ] {
+        let pod = brokers();
+        pod.0.write("etc/live/members", "a.h:1\nb.h:1\norders-kafka-2.h:1\n");
+        pod.0.write("etc/live/hold-seconds", "60\n");
+        pod.0.write("etc/live/turn", "1 2 80\n");
+        pod.0.write("etc/live/hook-seconds", limit);
+        pod.0.write(&format!("tmp/{marker}"), "");
+        with_network(&pod, &format!("unset -f sleep\n{network}"));
+        pod.0.write("etc/config/functions.sh", pod.0.read("etc/live/jolokia.sh"));
+        let waited = waited(&pod, &format!("{script}/stop.sh"), &OF_POOL);
+        assert!(seconds.contains(&waited) && pod.0.read("tmp/hold").is_empty(), "{why}: {waited}");
+    }
+}
+
 #[test]
 fn a_voter_waits_until_the_others_are_a_majority() {
     let behind = |records: u64| format!("metric() {{ [[ $2 != *LogEndOffset* || $1 == a.h ]] || echo {records}; }}");

@@ -100,3 +100,12 @@ fn a_planned_stop_signals_kafka_and_no_other_first_process() {
         assert_eq!(signalled(&pod, 3000), second);
     }
 }
+
+#[test]
+fn a_combined_node_whose_notice_ends_during_a_removal_awaits_no_controller() {
+    let names = format!("[ $2 = -c ] || {{ command timeout 3 \"$@\"; return; }}; {NO_SERVICES}");
+    let pod = member(&names, "3", "sleep() { ((SECONDS < 5)) && SECONDS=5 || command sleep 60; }");
+    pod.0.write("etc/live/hook-seconds", "3\n");
+    assert_eq!(signalled(&pod, 3000), None);
+    assert!(pod.0.has("tmp/all-stop"));
+}

@@ -380,6 +380,13 @@ fn exposed_from_70() -> Value {
     set
 }
 
+/// True if the pool has this limit for its hook, and the grace period of the other brokers.
+fn pool_stops_after(brokers: &Instance, seconds: &str) -> bool {
+    const GRACE: &str = "terminationGracePeriodSeconds";
+    brokers.get("ConfigMap", "-own-live")["data"]["hook-seconds"] == seconds
+        && brokers.get("StatefulSet", "-own")["spec"]["template"]["spec"][GRACE] == brokers.pod()[GRACE]
+}
+
 fn pools() -> Vec<Case> {
     let pool = json!({ "pools": { "own": { "nodeIds": { "first": 100 } } } });
     let of_pool = |name: &str, set: Value, parts: &'static [&'static str]| {
@@ -429,10 +436,20 @@ fn pools() -> Vec<Case> {
             &[r#""affinity":{"podAffinity":{}}"#, "DoNotSchedule", r#""nodeSelector":{"a":"b"}"#, r#""key":"k""#],
         ),
         case("rollout.batch", json!({ "rollout": { "batch": 4 } }), |i| {
-            [i.workload(), i.get("StatefulSet", "-own")].iter().all(|set| set["metadata"]["annotations"]["cpgen.dev/roll-batch"] == "4")
+            [i.workload(), i.get("StatefulSet", "-own")]
+                .iter()
+                .all(|set| set["metadata"]["annotations"]["cpgen.dev/roll-batch"] == "4")
         })
         .with(pool.clone()),
-        refused("rollout.batch: 0", json!({ "rollout": { "batch": 0 } }), "bad-format"),
+        refused("rollout.batch: 0", json!({ "rollout": { "batch": 0 } }), "out-of-range"),
+        case("pools.*.shutdownNoticeSeconds", json!({ "pools": { "own": { "shutdownNoticeSeconds": 450 } } }), |i| {
+            pool_stops_after(i, "150\n") && i.get("ConfigMap", "-live")["data"]["hook-seconds"].is_null()
+        })
+        .with(pool.clone()),
+        case("an inherited notice above the grace period", json!({ "shutdownNoticeSeconds": 3600 }), |i| {
+            pool_stops_after(i, "300\n")
+        })
+        .with(pool.clone()),
         case("rollGate.poolHoldSeconds", json!({ "rollGate": { "poolHoldSeconds": 1000 } }), |i| {
             let pod = &i.get("StatefulSet", "-own")["spec"]["template"]["spec"];
             let of_probe = pod["containers"][0]["livenessProbe"]["terminationGracePeriodSeconds"].as_u64();

@@ -95,7 +95,10 @@ fn rollout() -> Vec<Case> {
             strategy(i) == json!({ "type": "RollingUpdate", "rollingUpdate": { "partition": 2 } })
         })
         .on(&on),
-        refused("rollout.batch", json!({ "rollout": { "batch": 2 } }), "unknown-key").on(&["zookeeper", "kraft", "ksql"]),
+        case("shutdownNoticeSeconds", json!({ "shutdownNoticeSeconds": 30 }), |i| {
+            i.get("ConfigMap", "-live")["data"]["hook-seconds"] == "10\n"
+        })
+        .on(&["zookeeper", "kraft", "kafka"]),
         // With `OrderedReady` a pod waits for the previous one, so its readiness must not depend on later pods.
         case("rollout.podManagement", json!({ "rollout": { "podManagement": "OrderedReady" } }), |i| {
             let asks = &i.container()["readinessProbe"];

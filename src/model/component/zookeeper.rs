@@ -5,7 +5,7 @@ use kube_verdict::source::Findings;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::derived::{hold_for_quorum, refuse_derived, statefulset_strategy};
+use super::derived::{hold_for_quorum, limit_hook, refuse_derived, statefulset_strategy};
 use super::{Component, License};
 use crate::model::part::disk::Disk;
 use crate::model::part::format::{Replicas, Seconds};
@@ -37,6 +37,9 @@ component! {
     storage: Storage = Storage::default(),
     /// How the StatefulSet starts and replaces pods.
     rollout: Rollout = Rollout::default(),
+    /// Seconds that a pod has left when its Kubernetes node goes away, such as the notice of a spot node. The preStop hook then
+    /// waits for a third of them at most, so that the server can stop cleanly. Unset: the pod has its whole grace period.
+    shutdown_notice_seconds: Option<Seconds> = None,
 }
 
 /// The disks of a ZooKeeper server.
@@ -127,6 +130,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     live.file("ready.sh", "zookeeper/ready.sh").file("last-good.sh", "part/last-good.sh");
     let servers = context.facts.ensemble.as_ref().map(|ensemble| ensemble.hosts.as_slice());
     hold_for_quorum(&mut instance, &mut live, servers.unwrap_or_default());
+    limit_hook(&instance, &mut live, own.shutdown_notice_seconds);
     for (at, disk) in disks(context).iter().zip([&own.storage.data, &own.storage.log]) {
         instance.storage.disk(at.claim, at.mount, disk);
     }

@@ -4,6 +4,7 @@ use kube_verdict::source::Findings;
 use serde_json::{Value, json};
 
 use crate::model::part::disk::Disk;
+use crate::model::part::format::Seconds;
 use crate::model::part::workload::{Autoscaling, Rollout, Strategy};
 use crate::model::resolved::{Context, DEPLOYMENT, Files, Instance};
 
@@ -36,6 +37,18 @@ pub fn hold_for_quorum(instance: &mut Instance, live: &mut Files, members: &[Str
     live.file("majority.sh", "part/majority.sh").addresses("members", members);
     live.text("hold-seconds", format!("{}\n", instance.termination_grace_period_seconds / 2));
     instance.hold_before_stop(live);
+}
+
+/// Returns the seconds that a preStop hook may take of a `notice`. It is at least 1, because `timeout 0` sets no limit.
+pub(crate) fn hook_seconds(notice: Seconds, grace_seconds: u32) -> u32 {
+    (notice.0 / 3).min(grace_seconds / 2).max(1)
+}
+
+/// Limits the time of the preStop hook, if the values have a `shutdownNoticeSeconds`.
+pub(crate) fn limit_hook(instance: &Instance, live: &mut Files, notice: Option<Seconds>) {
+    if let Some(notice) = notice {
+        live.text("hook-seconds", format!("{}\n", hook_seconds(notice, instance.termination_grace_period_seconds)));
+    }
 }
 
 /// Leaves the number of pods to an autoscaler, and adds a HorizontalPodAutoscaler if the settings ask for one.

@@ -4,6 +4,8 @@ use kube_verdict::source::Findings;
 use serde_json::{Value, json};
 
 use super::COMPONENT;
+use crate::model::component::derived::{hook_seconds, limit_hook};
+use crate::model::part::format::Seconds;
 use crate::model::part::workload::PodManagement;
 use crate::model::resolved::{Context, Files, Instance, Pool, env};
 
@@ -34,14 +36,17 @@ pub fn add(context: &Context, pool: &Pool, instance: &mut Instance, live: &mut F
         return;
     }
     instance.hold_before_stop(live);
+    let notice = shutdown_notice(context, pool);
+    limit_hook(instance, live, notice);
     if let Some(controllers) = context.facts.controllers.as_ref().filter(|_| pool.roles.is_controller) {
         live.file("majority.sh", "part/majority.sh").addresses("members", &controllers.hosts);
         live.file("stopping.jar", "stopping/cpgen.jar");
     }
     if context.facts.cluster.has_named_pools() {
-        live.text("turn", turn(context, pool));
+        let Turn { number, turns, quiet_seconds } = turn(context, pool);
+        live.text("turn", format!("{number} {turns} {quiet_seconds}\n"));
     }
-    if pool.name.is_some() {
+    if pool.name.is_some() && notice.is_none() {
         // A node that hangs is still killed after the usual time.
         for probe in
             [&mut instance.startup_probe, &mut instance.liveness_probe].into_iter().filter(|one| one.is_object())
@@ -69,19 +74,34 @@ pub fn add_agent(context: &Context, pool: &Pool, instance: &mut Instance) {
     instance.objects.push(map);
 }
 
-/// Returns the number of a pool's turn, the number of turns, and the seconds for which the cluster must have been healthy.
+fn shutdown_notice(context: &Context, pool: &Pool) -> Option<Seconds> {
+    let kafka = &context.values.kafka;
+    match &pool.name {
+        Some(name) => kafka.pools.get(name)?.shutdown_notice_seconds,
+        None => kafka.shutdown_notice_seconds,
+    }
+}
+
+struct Turn {
+    number: usize,
+    turns: u32,
+    /// How long the cluster must have been healthy.
+    quiet_seconds: u32,
+}
+
+/// Returns when the nodes of a pool may stop.
 ///
 /// The pods of `kafka` itself cannot wait long, because a longer grace period would restart them when a pool is added. So they
 /// roll first: the others wait for longer than the pause between two of them.
-fn turn(context: &Context, pool: &Pool) -> String {
+fn turn(context: &Context, pool: &Pool) -> Turn {
     let pools: Vec<&Pool> = context.facts.cluster.pools_of(&COMPONENT).filter(|one| !one.nodes.is_empty()).collect();
     let turns = pools.len() as u32;
-    let quiet = match (&pool.name, pools.iter().any(|one| one.name.is_none())) {
+    let quiet_seconds = match (&pool.name, pools.iter().any(|one| one.name.is_none())) {
         (None, _) => 0,
         (Some(_), false) => NOTICE_SECONDS,
         (Some(_), true) => NOTICE_SECONDS + pool.workload.min_ready_seconds.0 + turns * TURN_SECONDS,
     };
-    format!("{} {turns} {quiet}\n", pools.iter().position(|one| one.name == pool.name).unwrap_or(0))
+    Turn { number: pools.iter().position(|one| one.name == pool.name).unwrap_or(0), turns, quiet_seconds }
 }
 
 /// Reports settings with which the gate would never open, or not hold.
@@ -94,7 +114,19 @@ pub fn check(context: &Context, findings: &mut Findings) {
         let sentence = "pools roll side by side, and nothing keeps them from stopping brokers at the same time";
         let fix = "turn the gate on, with `holdSeconds` and `poolHoldSeconds` above 0";
         context.warning(findings, "ungated-pools", &["kafka", "rollGate"], sentence, fix);
+    } else if let Some(pool) = context.facts.cluster.pools_of(&COMPONENT).find(|pool| may_miss_turn(context, pool)) {
+        let sentence = "this notice is too short for pools to take turns, so `kubectl apply` can stop a broker of each at the same time";
+        let fix = "roll the brokers with `cpgen apply` or `cpgen restart`";
+        context.warning(findings, "ungated-pools", &pool.path(&["shutdownNoticeSeconds"]), sentence, fix);
     }
+}
+
+/// True if a notice can end the hook of a pool before its first turn.
+fn may_miss_turn(context: &Context, pool: &Pool) -> bool {
+    let Some(notice) = shutdown_notice(context, pool) else { return false };
+    let Turn { turns, quiet_seconds, .. } = turn(context, pool);
+    let limit = hook_seconds(notice, pool.workload.termination_grace_period_seconds.0);
+    !pool.nodes.is_empty() && turns > 1 && limit < quiet_seconds + turns * TURN_SECONDS
 }
 
 /// Seconds that a broker needs after the wait to hand over its partitions and close its logs.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::COMPONENT;
 use super::settings::{Kafka, NodeIds};
 use crate::model::part::disk::Disk;
-use crate::model::part::format::Replicas;
+use crate::model::part::format::{Replicas, Seconds};
 use crate::model::part::placement::Placement;
 use crate::model::part::quantity::Bytes;
 use crate::model::part::resources::Resources;
@@ -17,7 +17,7 @@ use crate::model::resolved::{Pool, Roles};
 use crate::model::values::Values;
 
 /// The keys of a pool that start from those of `kafka`.
-pub const INHERITED: &[&str] = &["storage", "resources", "heap", "placement", "config"];
+pub const INHERITED: &[&str] = &["storage", "resources", "heap", "placement", "config", "shutdownNoticeSeconds"];
 
 /// A StatefulSet of Kafka nodes. It shares the bootstrap Service, the listeners and the disruption budget with the others.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
@@ -41,13 +41,27 @@ pub struct PoolSettings {
     pub placement: Placement,
     /// Properties, merged over `kafka.config`.
     pub config: IndexMap<String, String>,
+    /// Seconds that a pod has left when its Kubernetes node goes away, such as the notice of a spot node. With it,
+    /// `kafka.rollGate.poolHoldSeconds` is not added to the grace period. Unset: as `kafka.shutdownNoticeSeconds` says.
+    pub shutdown_notice_seconds: Option<Seconds>,
 }
 
 impl Default for PoolSettings {
     fn default() -> PoolSettings {
         let Kafka { roles, storage, resources, heap, placement, config, .. } = Kafka::default();
         let (replicas, node_ids, rack) = (Replicas(1), None, String::new());
-        PoolSettings { replicas, node_ids, roles, rack, storage, resources, heap, placement, config }
+        PoolSettings {
+            replicas,
+            node_ids,
+            roles,
+            rack,
+            storage,
+            resources,
+            heap,
+            placement,
+            config,
+            shutdown_notice_seconds: None,
+        }
     }
 }
 
@@ -65,7 +79,7 @@ pub(crate) fn pools(values: &Values) -> Vec<Pool> {
     };
     let mut all = vec![pool(None, &own.roles, &own.node_ids, "", &own.storage, own.workload())];
     for (name, settings) in &own.pools {
-        let PoolSettings { replicas, node_ids, roles, rack, storage, resources, heap, placement, config } =
+        let PoolSettings { replicas, node_ids, roles, rack, storage, resources, heap, placement, config, .. } =
             settings.clone();
         let workload = Workload { replicas, resources, heap, placement, config, ..own.workload() };
         all.extend(node_ids.map(|ids| pool(Some(name), &roles, &ids, &rack, &storage, workload)));

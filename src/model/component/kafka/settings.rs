@@ -79,6 +79,9 @@ component! {
     /// How the StatefulSet starts and replaces pods.
     #[serde(with = "BrokerRollout")]
     rollout: Rollout = Rollout::default(),
+    /// Seconds that a pod has left when its Kubernetes node goes away, such as the notice of a spot node. The preStop hook then
+    /// waits for a third of them at most, so that the server can stop cleanly. Unset: the pod has its whole grace period. Pools inherit it.
+    shutdown_notice_seconds: Option<Seconds> = None,
 }
 
 impl Kafka {
@@ -182,7 +185,7 @@ pub struct RollGate {
     /// Keep it at least 60 seconds below `kafka.terminationGracePeriodSeconds`.
     pub hold_seconds: Seconds,
     /// Seconds that a stopping node of `kafka.pools` waits at most while partitions are under-replicated or the quorum needs it.
-    /// They are added to its grace period.
+    /// They are added to its grace period, unless it has `shutdownNoticeSeconds`.
     pub pool_hold_seconds: Seconds,
 }
 

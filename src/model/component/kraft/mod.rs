@@ -16,7 +16,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::model::component::derived::{hold_for_quorum, install_on_class_path, refuse_derived, statefulset_strategy};
+use crate::model::component::derived::{
+    hold_for_quorum, install_on_class_path, limit_hook, refuse_derived, statefulset_strategy,
+};
 use crate::model::component::{Component, License};
 use crate::model::part::disk::Disk;
 use crate::model::part::format::{self, ClusterId, NodeId, Replicas, Seconds};
@@ -76,6 +78,9 @@ component! {
     format_guard: FormatGuard = FormatGuard::default(),
     /// How the StatefulSet starts and replaces pods.
     rollout: Rollout = Rollout::default(),
+    /// Seconds that a pod has left when its Kubernetes node goes away, such as the notice of a spot node. The preStop hook then
+    /// waits for a third of them at most, so that the server can stop cleanly. Unset: the pod has its whole grace period.
+    shutdown_notice_seconds: Option<Seconds> = None,
 }
 
 /// A controller with an empty disk waits while other nodes hold metadata and no controller leads a majority. Otherwise
@@ -269,6 +274,7 @@ fn controller(
     live.file("jolokia.sh", "part/jolokia.sh").file("last-good.sh", "part/last-good.sh");
     context.values.kafka.guard_disks(context.facts.metadata, &mut live);
     hold_for_quorum(&mut instance, &mut live, &controllers.hosts);
+    limit_hook(&instance, &mut live, own.shutdown_notice_seconds);
     instance.add_files(context, &plan, config, live, findings);
     install_on_class_path(context, &plan, &own.plugins, &mut instance, findings);
     instance.add_objects(&plan, STATEFUL_SET);
