@@ -11,6 +11,7 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::risks::{MEASURED, RiskName, unplannable};
+use super::subject::Subject;
 use crate::values::{Node, Tree};
 
 /// The key of the section in the values.
@@ -21,7 +22,7 @@ pub(crate) const SECTION: &str = "accept";
 pub(crate) struct Objection {
     pub risk: RiskName,
     /// What tells it from other objections with that name. An acceptance covers exactly this.
-    subject: String,
+    subject: Subject,
     /// One line for the user.
     pub text: String,
     /// What the user can do about it. It may be empty.
@@ -31,17 +32,13 @@ pub(crate) struct Objection {
 impl Objection {
     pub fn new(risk: RiskName, text: impl Into<String>) -> Objection {
         let text: String = text.into();
-        Objection { risk, subject: text.lines().next().unwrap_or_default().to_owned(), text, advice: String::new() }
+        Objection { risk, subject: Subject::new(&text), text, advice: String::new() }
     }
 
     /// Returns the objection to a risk of `object`, which is `KIND/NAME`.
     pub fn about(risk: RiskName, object: &str, sentence: &str) -> Objection {
-        let text = format!("{object}: {sentence}");
-        match object.split_once('/') {
-            // The names of Jobs and of their ConfigMaps have a checksum, which changes with any topic.
-            Some(("configmap" | "job.batch", _)) => Objection { text, ..Objection::new(risk, sentence) },
-            _ => Objection::new(risk, text),
-        }
+        let subject = Subject::about(&risk, object, sentence);
+        Objection { risk, subject, text: format!("{object}: {sentence}"), advice: String::new() }
     }
 
     /// Returns the objection that stands for whatever the Job of a plan measures under this name.
@@ -56,8 +53,13 @@ impl Objection {
     /// Returns what two objections have in common if they are the same.
     pub fn identity(&self) -> (RiskName, String) {
         // A run passes each point of no return once, however the plan and the cluster describe it.
-        let subject = if self.risk.is_point_of_no_return() { "" } else { &self.subject };
-        (self.risk.clone(), subject.to_owned())
+        let subject = if self.risk.is_point_of_no_return() { String::new() } else { self.subject.to_string() };
+        (self.risk.clone(), subject)
+    }
+
+    /// True if `other` is the same risk, or a part of it.
+    pub fn includes(&self, other: &Objection) -> bool {
+        self.risk == other.risk && self.subject.includes(&other.subject)
     }
 }
 
@@ -145,7 +147,7 @@ impl Acceptances {
     fn subject(&self, objection: &Objection) -> String {
         match objection.risk.is_point_of_no_return() {
             true => format!("no way back, with version {}", self.version),
-            false => objection.subject.clone(),
+            false => objection.subject.to_string(),
         }
     }
 }

@@ -14,6 +14,7 @@ pub(crate) mod risks;
 mod schemas;
 mod state;
 mod statements;
+mod subject;
 mod summary;
 mod teams;
 

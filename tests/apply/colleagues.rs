@@ -223,3 +223,45 @@ fn brokers_that_were_scaled_to_zero_start_again() {
         }
     }
 }
+
+/// Returns the cluster in which `line` was killed as soon as the record had the stage `remove`.
+fn killed_before_removal(lab: &Lab, line: &str) -> World {
+    let mut world = installed(lab, "");
+    while !world.get("configmap/orders-apply").unwrap()["data"]["stage"].as_str().unwrap().contains("remove") {
+        let outcome = lab.run(&mut world, line, End::AtNewWrite);
+        assert_eq!(outcome.code, None, "{}", outcome.said);
+    }
+    world
+}
+
+#[test]
+fn a_resumed_plan_stops_only_the_brokers_that_it_has_named() {
+    let lab = Lab::new(&[("old", json!({ "kafka": { "replicas": 5 } })), ("new", json!({}))]);
+    lab.cpgen("plan change old.yaml new.yaml --output-dir plan");
+    for line in ["-f new.yaml", "plan"] {
+        let mut world = killed_before_removal(&lab, line);
+        for replicas in [4, 5] {
+            let mut world = world.clone();
+            set(&mut world, "kubectl-scale", BROKERS, json!({ "replicas": replicas }));
+            lab.ends(&mut world, line, 0, &["complete"]);
+        }
+        set(&mut world, "kubectl-scale", BROKERS, json!({ "replicas": 6 }));
+        lab.ends(&mut world, line, 1, &["brokers 3 to 5 stop", "pass --accept fewer-brokers"]);
+        assert_eq!(world.get(BROKERS).unwrap()["spec"]["replicas"], 6);
+    }
+}
+
+#[test]
+fn a_resumed_plan_removes_only_the_disks_that_it_has_named() {
+    let disks = |storage: Value| json!({ "kafka": { "storage": storage } });
+    let more = disks(json!({ "disk1": {}, "disk2": {} }));
+    let lab = Lab::new(&[("old", disks(json!({ "disk1": {} }))), ("new", json!({})), ("more", more)]);
+    let mut world = killed_before_removal(&lab, "-f new.yaml");
+    lab.ends(&mut world.clone(), "-f new.yaml", 0, &["complete"]);
+    let edited = lab.installed("more");
+    for (name, part) in [(BROKERS, "spec"), ("configmap/orders-kafka-config", "data")] {
+        world.edit(name, |object| object[part] = edited.get(name).unwrap()[part].clone());
+    }
+    let said = lab.ends(&mut world, "-f new.yaml", 1, &["risk[log-dirs]", "no longer read disk `disk2`"]).said;
+    assert!(!said.contains("no longer read disk `disk1`"), "{said}");
+}

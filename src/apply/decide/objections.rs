@@ -24,7 +24,7 @@ use crate::manifest::json::text;
 use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
 use crate::observe::live::Job;
 use crate::observe::owner;
-use crate::plan::format::{Action, RESTORED_FROM, Restart, fingerprint, revision};
+use crate::plan::format::{self, Action, RESTORED_FROM, Restart, fingerprint, revision};
 use crate::plan::{Transition, of_id};
 
 /// A stage, and the cluster just before it.
@@ -112,16 +112,28 @@ impl<'s> Situation<'s> {
     /// Returns the risks of the change that the plan does not know.
     pub fn surprises(&self) -> impl Iterator<Item = &Risk> {
         let is_job_in_charge = self.is_job_in_charge();
+        let planned = Vec::from_iter(self.stage.edge.risks.iter().map(to_planned_risk));
         self.transition.diff.risks.iter().filter(move |risk| {
             let name = of_id(&risk.object);
-            let is_known =
-                self.stage.edge.risks.iter().any(|known| known.rule == risk.rule && known.object == name.to_string());
+            let found = to_found_risk(risk);
+            let is_known = planned.iter().any(|known| known.includes(&found));
             // The scripts of a chart hide its settings from `diff`. The plan has compared them.
             let is_compared = name.is_stateful_set() && self.replacements.adopted.contains(&name);
-            let counts = is_own_risk(&RiskName::new(risk.rule), &name.to_string(), self.stage, self.inventory.snapshot);
+            let counts = is_own_risk(&found.risk, &name.to_string(), self.stage, self.inventory.snapshot);
             !is_known && !is_compared && !is_job_in_charge && counts
         })
     }
+}
+
+/// Returns the objection to a risk that a comparison has found.
+pub fn to_found_risk(risk: &Risk) -> Objection {
+    let objection = Objection::about(RiskName::new(risk.rule), &of_id(&risk.object).to_string(), &risk.sentence);
+    objection.with_advice(format!("instead: {}", risk.instead))
+}
+
+/// Returns the objection to a risk that a plan has stored.
+pub fn to_planned_risk(risk: &format::Risk) -> Objection {
+    Objection::about(RiskName::new(&risk.rule), &risk.object, &risk.sentence)
 }
 
 fn refused<'t>(transition: &'t Transition) -> impl Iterator<Item = ObjectRef> + 't {
@@ -137,9 +149,9 @@ fn is_own_risk(risk: &RiskName, object: &str, stage: &StageRun, snapshot: &Snaps
 /// Returns the objections that the plan knows, so that the user hears of them before the first stage.
 pub fn planned(stage: &StageRun, snapshot: &Snapshot) -> Vec<Objection> {
     let edge = &stage.edge;
-    let open = edge.risks.iter().filter(|risk| !risk.handled).map(|risk| (RiskName::new(&risk.rule), risk));
-    let open = open.filter(|(name, risk)| is_own_risk(name, &risk.object, stage, snapshot));
-    let risks = open.map(|(name, risk)| Objection::about(name, &risk.object, &risk.sentence));
+    let open = edge.risks.iter().filter(|risk| !risk.handled);
+    let risks =
+        open.filter(|risk| is_own_risk(&RiskName::new(&risk.rule), &risk.object, stage, snapshot)).map(to_planned_risk);
     let deletions = edge.actions.iter().filter_map(|action| match action {
         Action::DeletePvcs { names } => {
             Some(Objection::new(RiskName::DELETE_PVC, format!("{} are deleted with their data", listed(names))))
@@ -208,10 +220,7 @@ pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objectio
     for action in &stage.edge.actions {
         objections.extend(of_action(action, situation)?);
     }
-    objections.extend(situation.surprises().map(|risk| {
-        let objection = Objection::about(RiskName::new(risk.rule), &of_id(&risk.object).to_string(), &risk.sentence);
-        objection.with_advice(format!("instead: {}", risk.instead))
-    }));
+    objections.extend(situation.surprises().map(to_found_risk));
     match refused(&situation.transition).find(|name| !replacements.contains(name)) {
         Some(name) => Err(Error::Stopped(format!(
             "the API server would refuse {name}; to see why, pipe the live objects into `cpgen diff`"

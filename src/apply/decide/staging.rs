@@ -9,6 +9,7 @@ use std::sync::Arc;
 use kube_verdict::diff::{Diff, Id, Object, Outcome, Refusal, Risk, Stake, Status};
 use kube_verdict::source::{Findings, Severity};
 
+use super::objections::{to_found_risk, to_planned_risk};
 use crate::change::risks::{RiskName, is_avoidable, registered};
 use crate::change::{is_plannable, is_watcher};
 use crate::model::resolved::STAGE_LABEL;
@@ -97,12 +98,13 @@ pub fn follow(diff: &mut Diff, plan: &Plan, has_runner: bool) {
     avoided_refusals(&mut diff.outcomes, plan).for_each(Vec::clear);
     // The plan has its own sentences for what remains of an avoidable risk.
     diff.risks.retain(|risk| !is_avoided(risk) && !is_avoidable(risk.rule));
-    let mut known: HashSet<(&str, String)> = diff.risks.iter().map(|risk| (risk.rule, risk.sentence.clone())).collect();
+    let mut known: HashSet<_> = diff.risks.iter().map(|risk| to_found_risk(risk).identity()).collect();
     let mut added = Vec::new();
     for risk in open {
-        let Some(rule) = registered(&risk.rule).filter(|rule| known.insert((rule, risk.sentence.clone()))) else {
+        if !known.insert(to_planned_risk(risk).identity()) {
             continue;
-        };
+        }
+        let Some(rule) = registered(&risk.rule) else { continue };
         let Some(object) = id(diff, &risk.object) else { continue };
         let instead = format!("keep the old values; `cpgen explain {rule}` has the details");
         added.push(Risk { stake: Stake::Service, object, rule, sentence: risk.sentence.clone(), instead });
