@@ -384,3 +384,11 @@ fn large_values_reach_the_runner_in_several_config_maps() {
     site.lab.ends(&mut mixed, &line, 1, &["orders-runner-2 is gone or belongs to another commit"]);
     site.syncs("large", &["new-brokers", "complete"]);
 }
+
+#[test]
+fn without_the_running_values_only_a_plain_commit_passes() {
+    let mut site = Site::new("flux");
+    site.world.objects.retain(|name, _| name.name != "orders-rendered-values");
+    site.stops("fewer", &["the runner does not know the values that run"]);
+    site.syncs("plain", &["no stages"]);
+}

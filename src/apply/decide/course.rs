@@ -2,7 +2,7 @@
 //!
 //! | goal | course |
 //! |---|---|
-//! | values, a commit, a revision | see [`super::values`] |
+//! | values, a commit, a revision | see [`super::classify`] |
 //! | a plan folder | its stages from where the record or the cluster is, or their rollbacks |
 //! | rendered manifests | at once |
 //! | a restart, an uninstall | that one task |
@@ -67,9 +67,26 @@ pub(super) struct Chooser<'c> {
     pub course: Course,
 }
 
+/// What a course knows of the objects that run.
+pub(super) enum Start<'s> {
+    Plan(&'s LoadedPlan),
+    Values(&'s Running),
+    Unknown,
+}
+
+/// True if another program has applied other values since the record was written.
+fn is_overtaken(record: &Record, goal: &Goal, inputs: Inputs) -> bool {
+    let carried = inputs.snapshot.carried();
+    // Somebody may have deleted the carried values. A change of values compares the record with the other objects anyway.
+    let is_compared = matches!(goal, Goal::Values(_)) && !inputs.options.is_rollback && record.unfinished().is_none();
+    let is_excused = is_compared && carried.is_none() && record.version == VERSION;
+    !record.is_current(carried) && !is_excused
+}
+
 pub fn choose(goal: &Goal, stored: &Stored, inputs: Inputs) -> Course {
     let Inputs { options, snapshot, .. } = inputs;
     let record = stored.record.clone().unwrap_or_default();
+    let is_overtaken = stored.record.is_some() && is_overtaken(&record, goal, inputs);
     let ownership = Ownership {
         mode: ApplyMode {
             is_server_side: options.is_server_side,
@@ -77,7 +94,7 @@ pub fn choose(goal: &Goal, stored: &Stored, inputs: Inputs) -> Course {
             is_dry_run: false,
         },
         rendered: record.objects.clone(),
-        trusts_labels: stored.record.is_none(),
+        trusts_labels: stored.record.is_none() || is_overtaken,
         prunes: !matches!(goal, Goal::Manifests { is_whole: false, .. }),
         knows_previous: false,
     };
@@ -105,7 +122,7 @@ pub fn choose(goal: &Goal, stored: &Stored, inputs: Inputs) -> Course {
         }
         _ => {
             chooser.course.shows_health = tool.is_none() && snapshot.workloads().next().is_some();
-            chooser.change(goal, stored)
+            chooser.change(goal, stored, is_overtaken)
         }
     };
     Course { way: way.unwrap_or_else(Way::Refusal), ..chooser.course }
@@ -129,21 +146,16 @@ impl<'c> Chooser<'c> {
     }
 
     /// Chooses the way for a goal that changes manifests.
-    fn change(&mut self, goal: &Goal, stored: &Stored) -> Result<Way> {
+    fn change(&mut self, goal: &Goal, stored: &Stored, is_overtaken: bool) -> Result<Way> {
         let Inputs { options, snapshot, .. } = self.inputs;
-        // Somebody may have deleted the carried values. A change of values compares the record with the other objects anyway.
-        let is_compared =
-            matches!(goal, Goal::Values(_)) && !options.is_rollback && self.record().unfinished().is_none();
-        let is_overtaken = stored.record.as_ref().is_some_and(|record| !record.is_current(snapshot.carried()))
-            && !(is_compared && snapshot.carried().is_none() && self.record().version == VERSION);
         if is_overtaken {
             // Each sync does that.
             if self.tool.is_none() {
                 self.note("note: the record of the last run is not used, because other values have been applied since");
             }
-            let Standing { record, ownership } = &mut self.course.standing;
+            let record = &mut self.course.standing.record;
             record.abandon();
-            (record.overtaken_values, ownership.trusts_labels) = (record.values.take(), true);
+            record.overtaken_values = record.values.take();
         }
         if self.record().has_lost_values && !is_overtaken {
             self.note(format!(
@@ -212,19 +224,26 @@ impl<'c> Chooser<'c> {
         Progress { command: options.command.clone(), has_undo: Some(options.has_undo), ..progress }
     }
 
-    /// Counts all objects of a plan as rendered by cpgen.
-    pub fn own_objects_of(&mut self, plan: &LoadedPlan) {
+    /// Counts the objects of a plan as rendered by cpgen. Where the record may lack objects, their labels have to tell.
+    pub fn start_from(&mut self, start: Start) {
         let Standing { record, ownership } = &mut self.course.standing;
-        let mut start = values_of(plan.start()).map(ObjectRef::of);
-        // Another program has applied more than the record knows.
-        ownership.trusts_labels |= record.unfinished().is_none() && start.any(|name| !record.objects.contains(&name));
-        ownership
-            .rendered
-            .extend(plan.folders.values().flat_map(|folder| values_of(folder.objects())).map(ObjectRef::of));
+        if let Start::Plan(plan) = start {
+            let objects = plan.folders.values().flat_map(|folder| values_of(folder.objects()));
+            ownership.rendered.extend(objects.map(ObjectRef::of));
+        }
+        ownership.trusts_labels |= match start {
+            // Another program has applied more than the record knows.
+            Start::Plan(plan) => {
+                record.unfinished().is_none()
+                    && values_of(plan.start()).any(|object| !record.objects.contains(&ObjectRef::of(object)))
+            }
+            Start::Values(running) => running.source != Source::Record,
+            Start::Unknown => true,
+        };
     }
 
     fn for_folder(&mut self, plan: &LoadedPlan, only: Option<usize>) -> Result<Route> {
-        self.own_objects_of(plan);
+        self.start_from(Start::Plan(plan));
         let is_rollback = self.inputs.options.is_rollback;
         let recorded = self.record().progress.clone().filter(|progress| progress.plan == plan.plan.id);
         let position = route::locate(plan, recorded.as_ref(), &self.inventory(plan.start()), is_rollback);
@@ -253,7 +272,7 @@ impl<'c> Chooser<'c> {
         let before = running.map(|running| running.state.checked.shared()).unwrap_or_default();
         let previous = before.objects();
         let is_recorded = running.is_some_and(|running| running.source == Source::Record);
-        self.course.standing.ownership.trusts_labels |= !is_recorded;
+        self.start_from(running.map_or(Start::Unknown, Start::Values));
         let transition = self.inventory(objects).compare(previous, objects);
         let values = running.zip(new).map(|(running, new)| [&running.state.side.tree, &new.tree]);
         self.course.summary = summary(&transition.diff, values);

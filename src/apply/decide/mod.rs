@@ -11,6 +11,7 @@
 mod admission;
 mod cancel;
 mod checks;
+mod classify;
 mod course;
 mod description;
 mod downgrade;

@@ -8,11 +8,12 @@ use std::collections::BTreeSet;
 use kube_verdict::diff::{Diff, Status};
 use serde_json::Value;
 
-use super::course::{Chooser, Way};
+use super::classify::Classifier;
+use super::course::{Chooser, Start, Way};
 use super::review::{Change, review};
 use super::{Checks, PodSet, downgrade, pvcs};
 use crate::apply::look::fields::is_scaled_by_hand;
-use crate::apply::look::inventory::{is_node_set, is_protected, label, values_of};
+use crate::apply::look::inventory::{Inventory, Ownership, is_node_set, is_protected, label, values_of};
 use crate::apply::store::running::Running;
 use crate::apply::{Error, LoadedPlan, Result, shortened};
 use crate::change::accept::Objection;
@@ -24,17 +25,50 @@ use crate::observe::owner;
 use crate::plan::format::Action;
 use crate::plan::of_id;
 
-impl Chooser<'_> {
+/// A change that the GitOps tool might apply.
+pub struct Commit<'n> {
+    pub kind: CommitKind,
+    /// What the new values render.
+    pub objects: &'n [Object],
+    /// It is empty for an installation.
+    pub diff: Diff,
+    pub risks: Vec<Objection>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum CommitKind {
+    /// It needs no stages.
+    Plain,
+    Staged,
+    /// It installs the platform, or the user has waived its stages.
+    Unplanned,
+    /// The running values are unknown, so its diff starts from the live objects.
+    UnknownStart,
+}
+
+impl Classifier<'_> {
+    /// True if the runner may leave this commit to the GitOps tool. Otherwise cpgen applies it.
+    pub fn may_leave_to_tool(&self, commit: &Commit) -> bool {
+        if !self.is_tool_in_charge() {
+            return false;
+        }
+        match commit.kind {
+            CommitKind::Plain => !commit.diff.is_refused() && !self.has_leftovers_of_its_own(commit.objects),
+            CommitKind::Staged => false,
+            CommitKind::Unplanned | CommitKind::UnknownStart => true,
+        }
+    }
+
     /// True in the runner, unless a plan has left work that only cpgen can do.
-    pub fn may_leave_to_tool(&self) -> bool {
-        self.tool.is_some() && self.record().unfinished().is_none() && !self.record().has_leftover_moves
+    pub fn is_tool_in_charge(&self) -> bool {
+        self.tool.is_some() && self.record.unfinished().is_none() && !self.record.has_leftover_moves
     }
 
     /// True if cpgen has applied objects that `objects` lack, and that the tool would not prune because it has never seen them.
-    pub fn has_leftovers_of_its_own(&self, objects: &[Object]) -> bool {
+    fn has_leftovers_of_its_own(&self, objects: &[Object]) -> bool {
         let wanted: BTreeSet<ObjectRef> = values_of(objects).map(ObjectRef::of).collect();
         // Jobs expire.
-        let unwanted = self.record().objects.difference(&wanted).filter(|name| !name.is_job());
+        let unwanted = self.record.objects.difference(&wanted).filter(|name| !name.is_job());
         let mut live = unwanted.filter_map(|name| self.inputs.snapshot.find(name));
         live.any(|object| !is_protected(object) && owner::of([object]).is_empty())
     }
@@ -60,29 +94,11 @@ impl Chooser<'_> {
         rendered.chain(live.filter(has_entries).cloned()).collect()
     }
 
-    /// Lets the tool apply `objects`, unless one of the `risks` of that `diff` is open, or a pod would come back with less.
-    pub fn leave_to_tool(&mut self, objects: &[Object], risks: Vec<Objection>, diff: &Diff) -> Way {
-        let snapshot = self.inputs.snapshot;
-        self.course.objections.extend(risks.into_iter().chain(pvcs::orphaned(snapshot, objects)));
-        self.course.checks = Checks::of_sync(diff, objects, snapshot);
-        let pod_sets = PodSet::changed_by(&self.synced_workloads(objects, diff), objects, &self.inventory(objects));
-        self.course.checks.pod_sets.push(pod_sets);
-        self.course.checks.downgrades = downgrade::of_sync(objects, snapshot);
-        Way::LeftToTool
-    }
-
-    /// Returns what the server would store of the workloads that a commit changes.
-    fn synced_workloads(&self, objects: &[Object], commit: &Diff) -> Diff {
-        let changed = commit.outcomes.iter().filter(|outcome| outcome.status != Status::Unchanged);
-        let names = BTreeSet::from_iter(changed.map(|outcome| of_id(&outcome.id)).filter(ObjectRef::is_workload));
-        self.inventory(objects).changes(&[], objects, &|name| names.contains(name))
-    }
-
     /// Judges a commit against the live objects, because the running values are unknown for this reason.
-    pub fn sync_from_unknown(&mut self, objects: &[Object], reason: &str) -> Result<Way> {
-        self.course.standing.ownership.trusts_labels = true;
-        let mut diff = self.inventory(objects).compare(&[], objects).diff;
-        let acceptances = &self.course.acceptances;
+    pub fn commit_from_unknown<'n>(&self, objects: &'n [Object], reason: &str) -> Result<Commit<'n>> {
+        let by_labels = Ownership { trusts_labels: true, ..self.ownership.clone() };
+        let mut diff = Inventory::new(self.inputs.snapshot, &by_labels, objects).compare(&[], objects).diff;
+        let acceptances = self.acceptances;
         let change = Change { sides: None, acceptances, is_staged: true, minds_unstaged: true, other_platform: None };
         let review = review(&mut diff, change, self.inputs.rendering);
         if review.is_unstaged {
@@ -91,7 +107,7 @@ impl Chooser<'_> {
                  a commit without this change"
             )));
         }
-        Ok(self.leave_to_tool(objects, [review.accepted, review.open].concat(), &diff))
+        Ok(Commit { kind: CommitKind::UnknownStart, objects, diff, risks: [review.accepted, review.open].concat() })
     }
 
     /// Returns the refusal for values without a plan. In the runner, it has the keys that let the planner take these `risks`.
@@ -100,11 +116,9 @@ impl Chooser<'_> {
         let rules: Vec<&str> = findings.clone().into_iter().map(|finding| finding.rule).collect();
         let fatal: Vec<&Objection> = risks.iter().filter(|one| rules.contains(&one.risk.as_str())).collect();
         match self.tool.is_some() && !fatal.is_empty() {
-            true => Error::Stopped(format!(
-                "{}. In the values, that is `{}`",
-                error.line(),
-                self.course.acceptances.line(fatal)
-            )),
+            true => {
+                Error::Stopped(format!("{}. In the values, that is `{}`", error.line(), self.acceptances.line(fatal)))
+            }
             false => error,
         }
     }
@@ -136,8 +150,32 @@ impl Chooser<'_> {
                  and `postBuild` into `patches`, and merge another version of cpgen, connectors or queries apart from this change",
                 shortened(&differences)
             );
-            self.course.objections.push(Objection::new(RiskName::UNEXPECTED_STATE, text));
+            self.remarks.objections.push(Objection::new(RiskName::UNEXPECTED_STATE, text));
         }
+    }
+}
+
+impl Chooser<'_> {
+    /// Lets the tool apply a commit, unless one of its risks is open, or a pod would come back with less.
+    pub fn leave_to_tool(&mut self, commit: Commit) -> Way {
+        let Commit { kind, objects, ref diff, risks } = commit;
+        if kind == CommitKind::UnknownStart {
+            self.start_from(Start::Unknown);
+        }
+        let snapshot = self.inputs.snapshot;
+        self.course.objections.extend(risks.into_iter().chain(pvcs::orphaned(snapshot, objects)));
+        self.course.checks = Checks::of_sync(diff, objects, snapshot);
+        let pod_sets = PodSet::changed_by(&self.synced_workloads(objects, diff), objects, &self.inventory(objects));
+        self.course.checks.pod_sets.push(pod_sets);
+        self.course.checks.downgrades = downgrade::of_sync(objects, snapshot);
+        Way::LeftToTool
+    }
+
+    /// Returns what the server would store of the workloads that a commit changes.
+    fn synced_workloads(&self, objects: &[Object], commit: &Diff) -> Diff {
+        let changed = commit.outcomes.iter().filter(|outcome| outcome.status != Status::Unchanged);
+        let names = BTreeSet::from_iter(changed.map(|outcome| of_id(&outcome.id)).filter(ObjectRef::is_workload));
+        self.inventory(objects).changes(&[], objects, &|name| names.contains(name))
     }
 
     /// Tells the user of a runner the keys for the risks that only the Job of a plan can find.
