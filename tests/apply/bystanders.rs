@@ -79,7 +79,8 @@ fn no_preset_has_a_cluster_wide_object() {
 #[test]
 fn a_batch_and_a_notice_restart_no_pod() {
     let kafka = json!({ "rollout": { "batch": 2 }, "shutdownNoticeSeconds": 30 });
-    let lab = Lab::new(&[("old", json!({})), ("new", json!({ "kafka": kafka, "kraft": { "shutdownNoticeSeconds": 30 } }))]);
+    let lab =
+        Lab::new(&[("old", json!({})), ("new", json!({ "kafka": kafka, "kraft": { "shutdownNoticeSeconds": 30 } }))]);
     let mut world = lab.installed("old");
     let pods = Vec::from_iter(world.of_kind("Pod").cloned());
     let said = lab.ends(&mut world, "-f new.yaml", 0, &["complete"]).said;

@@ -7,8 +7,11 @@
 //!   metadata, and changes nothing without the lock. The cluster in memory judges these.
 //! - After a stop, its advice leads to a healthy platform.
 //!
+//! A command is also killed after each of its writes. One other thing happens, and then the same command runs again.
+//!
 //! `CPGEN_INTERFERENCE=1 cargo test interference` tries every event at every moment, and `=N` every Nth of these.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use cpgen::cluster::ObjectRef;
@@ -21,6 +24,13 @@ use crate::support::platform::merged;
 
 /// Each event meets every question, and one in so many other moments.
 const STRIDE: usize = 61;
+
+/// One in so many pairs of a kill and an event is tried.
+const KILL_STRIDE: usize = 131;
+
+fn stride(default: usize) -> usize {
+    std::env::var("CPGEN_INTERFERENCE").map_or(default, |stride| stride.parse().unwrap())
+}
 
 /// What a command is for.
 enum Goal {
@@ -86,7 +96,7 @@ impl Trial {
             ("fail before", Event::FailBefore),
             ("fail after", Event::FailAfter),
         ];
-        let stride = std::env::var("CPGEN_INTERFERENCE").map_or(STRIDE, |stride| stride.parse().unwrap());
+        let stride = stride(STRIDE);
         let (mut runs, mut faults) = (0, Vec::new());
         for (moment, kind) in calm.moments.iter().enumerate() {
             for (number, (name, event)) in events.iter().enumerate() {
@@ -103,7 +113,55 @@ impl Trial {
             }
         }
         println!("{}: {} of {runs} runs are faulty", self.line, faults.len());
+        faults.extend(self.faults_after_kills(calm.writes, &events));
         assert!(faults.is_empty(), "{}", faults.join("\n"));
+    }
+
+    /// Lets events happen between a kill and the next run. The undisturbed command makes so many `writes`.
+    fn faults_after_kills(&self, writes: usize, events: &[(&str, Event)]) -> Vec<String> {
+        let (command, stride) = (self.lab.command(self.line), stride(KILL_STRIDE));
+        // No call can fail while nothing runs.
+        let events = events.iter().filter(|(_, event)| !matches!(event, Event::FailBefore | Event::FailAfter));
+        let (mut runs, mut faults) = (0, Vec::new());
+        for write in 1..writes {
+            let killed = LazyCell::new(|| {
+                let mut world = self.start.clone();
+                assert_eq!(world.run_with(&*command, End::AfterWrites(write)).code, None);
+                world
+            });
+            for (number, (name, event)) in events.clone().enumerate() {
+                if (write * 37 + number * 19) % stride == 0 {
+                    let mut world = World::clone(&killed);
+                    world.undergo(event);
+                    let brokers = wanted_brokers(&world);
+                    let resumed = world.run_with(&*command, End::Never);
+                    runs += 1;
+                    if let Some(fault) = self.fault_of_resumption(&resumed, brokers, world) {
+                        let title = format!("{name} after write {write}: {}", fault.lines().next().unwrap());
+                        println!("{}: {title}\n{}\n{fault:.3000}\n", self.line, resumed.said);
+                        faults.push(title);
+                    }
+                }
+            }
+        }
+        println!("{}: {} of {runs} resumed runs are faulty", self.line, faults.len());
+        faults
+    }
+
+    /// `brokers` is the number of brokers that the run has found.
+    fn fault_of_resumption(&self, run: &Outcome, brokers: Option<u64>, mut world: World) -> Option<String> {
+        if let Some(damage) = damage(run, &world) {
+            return Some(damage);
+        }
+        let remaining = wanted_brokers(&world);
+        let stops_added = brokers > wanted_brokers(&self.start) && remaining.is_some() && remaining < brokers;
+        if stops_added && !run.said.contains("Accept fewer-brokers?") {
+            return Some("it stops brokers that no plan has named, and does not ask".to_owned());
+        }
+        if run.code != Some(0) {
+            return self.dead_end(&mut world, run);
+        }
+        self.unreached(&world).map(|fault| format!("it says complete, but {fault}"))
     }
 
     /// Says why the cluster is not as the command should leave it.
@@ -121,15 +179,8 @@ impl Trial {
     }
 
     fn fault(&self, calm: &Outcome, run: &Outcome, moment: usize, event: &Event, mut world: World) -> Option<String> {
-        // The user answers yes to this risk too.
-        let is_accepted = |violation: &&String| {
-            violation.ends_with("stops with its partitions") && run.said.contains("Accept fewer-brokers?")
-        };
-        if let Some(violation) = world.violations.iter().find(|violation| !is_accepted(violation)) {
-            return Some(violation.clone());
-        }
-        if let Some(name) = run.deleted.iter().find(|name| ["secret", "persistentvolumeclaim"].contains(&&*name.kind)) {
-            return Some(format!("{name} is deleted"));
+        if let Some(damage) = damage(run, &world) {
+            return Some(damage);
         }
         let (before, after) = run.moments.split_at(moment.min(run.moments.len()));
         let is_last_question = after.first() == Some(&Moment::Question) && !after[1..].contains(&Moment::Question);
@@ -192,6 +243,25 @@ impl Trial {
         }
         Some(format!("the advice does not lead on\n{story}"))
     }
+}
+
+/// Says what a run has done that no run may do.
+fn damage(run: &Outcome, world: &World) -> Option<String> {
+    // The user answers yes to this risk too.
+    let is_accepted = |violation: &&String| {
+        violation.ends_with("stops with its partitions") && run.said.contains("Accept fewer-brokers?")
+    };
+    if let Some(violation) = world.violations.iter().find(|violation| !is_accepted(violation)) {
+        return Some(violation.clone());
+    }
+    if let Some(name) = run.deleted.iter().find(|name| ["secret", "persistentvolumeclaim"].contains(&&*name.kind)) {
+        return Some(format!("{name} is deleted"));
+    }
+    None
+}
+
+fn wanted_brokers(world: &World) -> Option<u64> {
+    world.get("statefulset.apps/orders-kafka")?["spec"]["replicas"].as_u64()
 }
 
 /// True if a run cannot have seen an event between these moments. A look is several reads, and sees the objects at its listing.

@@ -109,6 +109,13 @@ impl World {
         self.run_in(&**command, State { witness, ..State::default() })
     }
 
+    /// Lets `event` happen while no command runs.
+    pub fn undergo(&mut self, event: &Event) {
+        let mut state = State { world: std::mem::take(self), ..State::default() };
+        state.let_happen(event);
+        *self = state.world;
+    }
+
     /// Changes an object as somebody else would. Nothing that they do counts as a violation.
     pub fn edit(&mut self, name: &str, edit: impl FnOnce(&mut Value)) {
         let (Some(mut object), violations) = (self.get(name).cloned(), self.violations.clone()) else { return };
