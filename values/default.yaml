@@ -157,6 +157,10 @@ zookeeper:
     partition: 0
     # Start all pods at once, or one after another. Kubernetes does not allow you to change this later.
     podManagement: Parallel
+  # Seconds that a pod has left when its Kubernetes node goes away, such as the notice of a spot node. The
+  # preStop hook then waits for a third of them at most, so that the server can stop cleanly. Unset: the pod has
+  # its whole grace period.
+  shutdownNoticeSeconds: null
   # CPU and memory of the main container.
   resources:
     # Resources that are reserved on the node. The memory request defaults to the limit.
@@ -421,6 +425,10 @@ kraft:
     partition: 0
     # Start all pods at once, or one after another. Kubernetes does not allow you to change this later.
     podManagement: Parallel
+  # Seconds that a pod has left when its Kubernetes node goes away, such as the notice of a spot node. The
+  # preStop hook then waits for a third of them at most, so that the server can stop cleanly. Unset: the pod has
+  # its whole grace period.
+  shutdownNoticeSeconds: null
   # CPU and memory of the main container.
   resources:
     # Resources that are reserved on the node. The memory request defaults to the limit.
@@ -721,7 +729,7 @@ kafka:
     # wait. Keep it at least 60 seconds below `kafka.terminationGracePeriodSeconds`.
     holdSeconds: 180
     # Seconds that a stopping node of `kafka.pools` waits at most while partitions are under-replicated or the
-    # quorum needs it. They are added to its grace period.
+    # quorum needs it. They are added to its grace period, unless it has `shutdownNoticeSeconds`.
     poolHoldSeconds: 3600
   # A Job that spreads the partitions over the brokers. Plans that move partitions take their throttle from here
   # too.
@@ -750,6 +758,13 @@ kafka:
     partition: 0
     # Start all pods at once, or one after another. Kubernetes does not allow you to change this later.
     podManagement: Parallel
+    # The most brokers that cpgen stops together in `apply`, `rollback`, `restart` and the GitOps runner. The
+    # live replica lists decide which brokers these are. Changing it restarts nothing.
+    batch: 1
+  # Seconds that a pod has left when its Kubernetes node goes away, such as the notice of a spot node. The
+  # preStop hook then waits for a third of them at most, so that the server can stop cleanly. Unset: the pod has
+  # its whole grace period. Pools inherit it.
+  shutdownNoticeSeconds: null
   # CPU and memory of the main container.
   resources:
     # Resources that are reserved on the node. The memory request defaults to the limit.

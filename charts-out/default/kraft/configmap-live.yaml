@@ -115,6 +115,7 @@ data:
       ! is_removed || echo "the platform is removed, and its brokers stop first"
     }
 
+    keep_time_limit
     read -r first </etc/cpgen/live/members
     hold "${first##*:}" is_voting last_brokers
     : >/tmp/hold
@@ -136,6 +137,14 @@ data:
         sleep 1
       done
       return 0
+    }
+
+    # keep_time_limit: if the hook has a limit, runs it again under that limit, and exits. A peer that hangs cannot delay the end.
+    keep_time_limit() {
+      [[ -s /etc/cpgen/live/hook-seconds && -z ${CPGEN_HAS_TIME_LIMIT:-} ]] || return 0
+      CPGEN_HAS_TIME_LIMIT=1 timeout "$(</etc/cpgen/live/hook-seconds)" bash "$0" &>/dev/null || await_handler
+      : >/tmp/hold
+      exit 0
     }
 
     # is_planned_stop: whether a backup or `cpgen uninstall` stops all nodes at once.

@@ -185,6 +185,8 @@ data:
       await_services
       while [ ! -e /tmp/stop ] && is_removed; do
         echo "the platform is removed, and its nodes stop together" >/tmp/hold
+        # The time limit of the hook may come before that second.
+        trap ': >/tmp/all-stop; exit' TERM
         printf -v now '%(%s)T' -1
         if ((now < second - 6)); then
           sleep 1
@@ -195,8 +197,10 @@ data:
           release
         fi
       done
+      trap - TERM
     }
 
+    keep_time_limit
     is_open 127.0.0.1 "$CPGEN_READY_PORT" || { await_handler; exit; }
     [ -e /tmp/without-jolokia ] && release
     if is_planned_stop; then
@@ -249,6 +253,14 @@ data:
         sleep 1
       done
       return 0
+    }
+
+    # keep_time_limit: if the hook has a limit, runs it again under that limit, and exits. A peer that hangs cannot delay the end.
+    keep_time_limit() {
+      [[ -s /etc/cpgen/live/hook-seconds && -z ${CPGEN_HAS_TIME_LIMIT:-} ]] || return 0
+      CPGEN_HAS_TIME_LIMIT=1 timeout "$(</etc/cpgen/live/hook-seconds)" bash "$0" &>/dev/null || await_handler
+      : >/tmp/hold
+      exit 0
     }
 
     # is_planned_stop: whether a backup or `cpgen uninstall` stops all nodes at once.
