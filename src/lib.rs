@@ -29,6 +29,8 @@ mod plan;
 pub mod reach;
 mod renamed;
 pub mod render;
+#[doc(hidden)]
+pub mod roller;
 pub mod rules;
 mod secrets;
 pub mod terminal;

@@ -72,6 +72,11 @@ impl<'a> Approval<'a> {
         objection.risk.is_among(&self.options.accepted) || self.acceptances.covers(objection)
     }
 
+    /// True if an objection would not stop a run that has been approved.
+    pub fn covers(&self, objection: &Objection) -> bool {
+        self.is_accepted(objection) || self.shown.contains(&objection.identity())
+    }
+
     /// Shows new objections, and asks about those that are not accepted. [`Approval::settle`] then stops the run.
     pub fn object(&mut self, objections: &[Objection]) {
         let mut by_risk: IndexMap<&RiskName, Vec<Objection>> = IndexMap::new();
@@ -100,15 +105,22 @@ impl<'a> Approval<'a> {
     /// Fails if an objection has not been accepted.
     pub fn settle(&self) -> Result<()> {
         let Some(Objection { risk, text, .. }) = self.open.first() else { return Ok(()) };
-        // A runner takes no `--accept`, and `cpgen status` shows only its last line.
-        Err(Error::Stopped(if self.options.is_runner {
-            let (text, keys) = (text.trim_end_matches('.'), self.acceptances.line(&self.open));
-            format!("risk[{risk}]: {text}; to go on all the same, add to the values: `{keys}`")
-        } else {
-            let verb = if self.options.is_dry_run { "would stop" } else { "stopped" };
-            let names: IndexSet<&str> = self.open.iter().map(|objection| objection.risk.as_str()).collect();
-            format!("{verb}; to continue anyway, pass --accept {}", Vec::from_iter(names).join(","))
-        }))
+        // `cpgen status` shows only the last line of a runner.
+        let lead = match (self.options.is_runner, self.options.is_dry_run) {
+            (true, _) => &format!("risk[{risk}]: {}", text.trim_end_matches('.')),
+            (false, true) => "would stop",
+            (false, false) => "stopped",
+        };
+        Err(Error::Stopped(format!("{lead}; {}", self.way_on(&self.open))))
+    }
+
+    /// Says how the user accepts these objections. A runner takes no `--accept`.
+    pub fn way_on(&self, objections: &[Objection]) -> String {
+        if self.options.is_runner {
+            return format!("to go on all the same, add to the values: `{}`", self.acceptances.line(objections));
+        }
+        let names: IndexSet<&str> = objections.iter().map(|objection| objection.risk.as_str()).collect();
+        format!("to continue anyway, pass --accept {}", Vec::from_iter(names).join(","))
     }
 
     pub fn confirm(&mut self, question: &str) -> Result<()> {

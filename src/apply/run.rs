@@ -12,6 +12,8 @@
 //! - "complete" means that a last look has found all objects applied and the others pruned, after all rollouts and Jobs ended.
 //! - Kafka's silence refuses nothing. It is at most a risk, so repairs and rollbacks work while Kafka is down.
 
+use std::cell::RefCell;
+
 use kube_verdict::source::Finding;
 
 use super::approval::Approval;
@@ -23,7 +25,7 @@ use super::store::Store;
 use super::store::revisions::History;
 use super::{Error, Options, Result};
 use crate::cluster::Kubectl;
-use crate::observe::{self, history::Outcome};
+use crate::observe::{self, Depth, Sight, history::Outcome};
 use crate::plan::State;
 
 /// Runs a command. `name` is that of the platform, for a goal without objects.
@@ -70,13 +72,13 @@ pub(super) fn is_left_to_tool(context: Context, platform: &str, goal: &Goal) -> 
 
 fn with_run<T>(context: Context, platform: &str, goal: &Goal, work: impl FnOnce(&mut Run) -> Result<T>) -> Result<T> {
     let session = &Session::connect(context, platform, goal.objects())?;
-    let approval = Approval::new(session.options, &session.console);
+    let approval = RefCell::new(Approval::new(session.options, &session.console));
     let mut run = Run { session, goal, approval, store: Store::new(session) };
     if let Goal::Values(new) | Goal::Commit(new, _) = goal {
         warn_of_server_version(session, new);
     }
     // Not even the lock may go to the wrong cluster.
-    let result = run.check(&Checks::of_cluster(goal.objects())).and_then(|()| run.approval.settle());
+    let result = run.check(&Checks::of_cluster(goal.objects())).and_then(|()| run.approval.get_mut().settle());
     result.and_then(|()| work(&mut run)).map_err(|error| session.with_aftermath(error))
 }
 
@@ -93,7 +95,7 @@ fn warn_of_server_version(session: &Session, values: &State) {
 struct Run<'a> {
     session: &'a Session<'a>,
     goal: &'a Goal,
-    approval: Approval<'a>,
+    approval: RefCell<Approval<'a>>,
     store: Store<'a>,
 }
 
@@ -101,7 +103,7 @@ fn inputs<'i>(session: &'i Session, snapshot: &'i Snapshot) -> Inputs<'i> {
     Inputs { options: session.options, rendering: session.rendering, snapshot }
 }
 
-fn changed(what: &str, options: &Options) -> Error {
+pub(super) fn changed(what: &str, options: &Options) -> Error {
     let repeat = options.repeat();
     Error::Stopped(format!("{what} has changed since this run showed its steps; {repeat} to review them again"))
 }
@@ -133,10 +135,17 @@ impl Run<'_> {
     fn choose(&mut self) -> Result<(Course, Snapshot)> {
         let stored = self.store.read(matches!(self.goal, Goal::Revision { .. }))?;
         let needs = self.goal.needs();
-        let snapshot =
-            self.session.cluster.snapshot(&needs, stored.record.iter().flat_map(|record| &record.objects))?;
-        let course =
-            self.session.cluster.informed(|| decide::choose(self.goal, &stored, inputs(self.session, &snapshot)))?;
+        let cluster = &self.session.cluster;
+        let mut snapshot = cluster.snapshot(&needs, stored.record.iter().flat_map(|record| &record.objects))?;
+        let choose = |snapshot: &Snapshot| {
+            cluster.informed(|| decide::choose(self.goal, &stored, inputs(self.session, snapshot)))
+        };
+        let mut course = choose(&snapshot)?;
+        if matches!(course.way, Way::LeftToTool) && course.checks.depth() == Some(Depth::Pods) {
+            let sight = Sight::read(cluster.kubectl, &cluster.namespace, &cluster.platform, &[], Depth::Clients)?;
+            snapshot.nodes = Some(sight.platform.into());
+            course = choose(&snapshot)?;
+        }
         Ok((course, snapshot))
     }
 
@@ -149,18 +158,18 @@ impl Run<'_> {
         if course.shows_health {
             self.show_health();
         }
-        self.approval.note(&course.notes);
+        self.approval.get_mut().note(&course.notes);
         let route = match &course.way {
             Way::Follow(route) => Some(route),
             Way::LeftToTool => None,
             Way::Refusal(error) => return Err(error.clone()),
         };
-        self.approval.acceptances = course.acceptances.clone();
-        self.approval.object(&course.objections);
+        self.approval.get_mut().acceptances = course.acceptances.clone();
+        self.approval.get_mut().object(&course.objections);
         self.check(&course.checks)?;
         // The objections to the first task are still to come.
         if route.is_none_or(|route| route.tasks.is_empty()) {
-            self.approval.settle()?;
+            self.approval.get_mut().settle()?;
         }
         Ok(route)
     }
@@ -184,7 +193,7 @@ impl Run<'_> {
     /// Shows what `cpgen status` would find. It stops nothing, because the run may be the repair.
     fn show_health(&self) {
         let Session { cluster, console, .. } = self.session;
-        match observe::read(cluster.kubectl, &cluster.namespace, &cluster.platform, observe::Depth::Clients) {
+        match observe::read(cluster.kubectl, &cluster.namespace, &cluster.platform, Depth::Clients) {
             Ok(None) => {}
             Ok(Some(observation)) => console.say(observe::diagnose(&observation).summary().trim_end()),
             Err(error) => console.say(format!("health: unknown, because {error}")),
@@ -193,8 +202,8 @@ impl Run<'_> {
 
     fn check(&mut self, checks: &Checks) -> Result<()> {
         let findings = checks.judge(&self.session.cluster.facts(checks, &self.session.console)?)?;
-        self.approval.note(&findings.notes);
-        self.approval.object(&findings.objections);
+        self.approval.get_mut().note(&findings.notes);
+        self.approval.get_mut().object(&findings.objections);
         Ok(())
     }
 
@@ -213,16 +222,16 @@ impl Run<'_> {
             let mut decision =
                 cluster.informed(|| decide::task(route, number, &standing, inputs(self.session, &snapshot)))??;
             decision.heading.iter().for_each(|line| console.say(line));
-            self.approval.object(&decision.objections);
+            self.approval.get_mut().object(&decision.objections);
             self.check(&decision.checks)?;
             decision.description.iter().for_each(|line| console.quote(line));
-            self.approval.settle()?;
+            self.approval.get_mut().settle()?;
             if options.is_dry_run {
                 decision.steps.retain(|step| matches!(step, Step::Rehearse { .. }));
             } else if let Some(question) = &decision.question {
-                self.approval.confirm(question)?;
+                self.approval.get_mut().confirm(question)?;
             }
-            if self.approval.has_asked() {
+            if self.approval.get_mut().has_asked() {
                 let shown = decision.checks;
                 (decision, snapshot) = self.decide_again(course, route, number, &standing, &snapshot)?;
                 // A new policy can restart pods although no object has changed.
@@ -231,17 +240,17 @@ impl Run<'_> {
                     return Err(changed(&pod.name, options));
                 }
             }
-            let (session, approval, checks) = (self.session, &mut self.approval, &decision.checks);
+            let (session, approval, checks) = (self.session, &self.approval, &decision.checks);
             let look_again = &mut |expected: &Snapshot, gate: Gate| {
                 look_again(session, task, &standing, expected, gate)?;
                 let checks = &match gate {
                     Gate::Restarts => checks.repeated(None),
-                    Gate::Pod(pod) => checks.repeated(Some(pod)),
+                    Gate::Pods(pods) => checks.repeated(Some(pods)),
                     Gate::Lock | Gate::Objects => return Ok(()),
                 };
-                approval.object_late(&checks.judge(&cluster.facts(checks, console)?)?.objections)
+                approval.borrow_mut().object_late(&checks.judge(&cluster.facts(checks, console)?)?.objections)
             };
-            Executor::new(session, &mut self.store, history, snapshot, look_again).run(&decision)?;
+            Executor::new(session, &mut self.store, history, approval, snapshot, look_again).run(&decision)?;
             if options.is_dry_run {
                 break;
             }
@@ -276,7 +285,7 @@ impl Run<'_> {
         let decision = cluster.informed(|| decide::task(route, number, standing, inputs(session, &snapshot)))??;
         objections.extend(decision.objections.iter().cloned());
         objections.extend(decision.checks.judge(&cluster.facts(&decision.checks, console)?)?.objections);
-        let has_news = self.approval.has_news(&objections);
+        let has_news = self.approval.get_mut().has_news(&objections);
         match cluster.informed(|| decide::interference(task, standing, shown, inputs(session, &snapshot)))? {
             Some(name) => Err(changed(&name, options)),
             None if has_news => Err(changed("the platform", options)),

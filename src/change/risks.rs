@@ -83,7 +83,9 @@ const REGISTRY: [(Class, &[&str]); 6] = [
             "delete-pvc",
             "dynamic-config",
             "foreign-object",
+            "missing-pvc",
             "missing-requirement",
+            "needed-pod",
             "orphaned-pvc",
             "other-owner",
             "refused-pod",
@@ -91,6 +93,7 @@ const REGISTRY: [(Class, &[&str]); 6] = [
             "terminating-pvc",
             "tiered-backup",
             "unchecked-requirement",
+            "unchecked-stop",
             "unexpected-state",
             "unhealthy",
             "unknown-quorum",
@@ -123,7 +126,9 @@ impl RiskName {
     pub const FOREIGN_OBJECT: RiskName = RiskName::known("foreign-object");
     pub const LEFTOVER_JOB: RiskName = RiskName::known("leftover-job");
     pub const LOST_PVC: RiskName = RiskName::known("lost-pvc");
+    pub const MISSING_PVC: RiskName = RiskName::known("missing-pvc");
     pub const MISSING_REQUIREMENT: RiskName = RiskName::known("missing-requirement");
+    pub const NEEDED_POD: RiskName = RiskName::known("needed-pod");
     pub const ONLY_COPY: RiskName = RiskName::known("only-copy");
     pub const ORPHANED_PVC: RiskName = RiskName::known("orphaned-pvc");
     pub const OTHER_OWNER: RiskName = RiskName::known("other-owner");
@@ -131,6 +136,7 @@ impl RiskName {
     pub const REVIVED_USER: RiskName = RiskName::known("revived-user");
     pub const TERMINATING_PVC: RiskName = RiskName::known("terminating-pvc");
     pub const UNCHECKED_REQUIREMENT: RiskName = RiskName::known("unchecked-requirement");
+    pub const UNCHECKED_STOP: RiskName = RiskName::known("unchecked-stop");
     pub const UNEXPECTED_STATE: RiskName = RiskName::known("unexpected-state");
     pub const UNHEALTHY: RiskName = RiskName::known("unhealthy");
     pub const UNSTAGED: RiskName = RiskName::known("unstaged");

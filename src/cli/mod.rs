@@ -96,7 +96,7 @@ pub enum Command {
     /// Bring a running platform back to the values of an earlier revision.
     #[command(after_help = examples::of("rollback"))]
     Rollback(Rollback),
-    /// Restart pods one at a time, each when the ISRs and the quorum allow it.
+    /// Restart pods, each when the ISRs and the quorum allow it.
     #[command(after_help = examples::of("restart"))]
     Restart(Restart),
     /// Remove a platform in the order that Kafka needs. PVCs and Secrets stay.

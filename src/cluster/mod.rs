@@ -124,6 +124,11 @@ pub trait Kubectl: Send + Sync {
         compare_and_delete(self, namespace, seen, cascade)
     }
 
+    /// Like [`Kubectl::delete_seen`], for a pod that is killed after `grace`, whatever its own grace period is.
+    fn delete_within(&self, namespace: &str, pod: &Value, _grace: Duration) -> Result<()> {
+        self.delete_seen(namespace, &[pod], Cascade::Background)
+    }
+
     /// Evicts a pod that has been read, if it still has that UID. Returns false if a disruption budget allows that not now.
     fn evict(&self, _namespace: &str, _pod: &Value) -> Result<bool> {
         Err(Error::new(ErrorKind::Forbidden, "there is no eviction API"))

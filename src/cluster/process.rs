@@ -389,6 +389,13 @@ impl Kubectl for Process {
         compare_and_delete(self, namespace, &Vec::from_iter(failed), cascade)
     }
 
+    fn delete_within(&self, _: &str, pod: &Value, grace: Duration) -> Result<()> {
+        let url = self.raw(&paths::object(pod))?;
+        let mut options = paths::delete_options(Cascade::Background, &pod["metadata"]["uid"]);
+        options["gracePeriodSeconds"] = grace.as_secs().into();
+        self.run(&[&self.deletion(), &["--raw", &url, "-f", "-"][..]].concat(), options.to_string(), LIMIT).map(drop)
+    }
+
     fn evict(&self, namespace: &str, pod: &Value) -> Result<bool> {
         let url = self.raw(&format!("{}/eviction", paths::object(pod)))?;
         let eviction = paths::eviction(namespace, pod).to_string();

@@ -106,6 +106,10 @@ impl Kubectl for Retrying<'_> {
         self.kubectl.delete_seen(namespace, seen, cascade)
     }
 
+    fn delete_within(&self, namespace: &str, pod: &Value, grace: Duration) -> Result<()> {
+        self.kubectl.delete_within(namespace, pod, grace)
+    }
+
     fn evict(&self, namespace: &str, pod: &Value) -> Result<bool> {
         self.kubectl.evict(namespace, pod)
     }

@@ -1,7 +1,7 @@
 //! The limits of health. Probes, Jobs, the watcher and alerts cannot import them, so tests/status/limits.rs compares theirs.
 
 /// A controller that is further behind the leader does not count for the quorum: for the preStop hook, the checks of plans and
-/// `cpgen restart`. An idle leader writes two records a second, so this is [`CONTROLLER_LAG_SECONDS`] of an idle cluster.
+/// the roller. An idle leader writes two records a second, so this is [`CONTROLLER_LAG_SECONDS`] of an idle cluster.
 pub const CONTROLLER_LAG_RECORDS: u64 = 60;
 /// The same lag for `cpgen status` and the alert KafkaControllerBehind. They read the nodes at different moments, so the offsets
 /// of a busy cluster would raise false alarms.

@@ -3,8 +3,6 @@
 //! The views borrow the JSON, because diffs, reports and deletions need the whole object. k8s-openapi's types would pin one version
 //! of Kubernetes, and drop the fields of newer ones.
 
-use std::time::Duration;
-
 use kube_verdict::pod::items;
 use kube_verdict::text::Quantity;
 use serde_json::Value;
@@ -220,10 +218,6 @@ impl<'v> Workload<'v> {
     pub fn held_back_replicas(self) -> u64 {
         let partition = self.0["spec"]["updateStrategy"]["rollingUpdate"]["partition"].as_u64();
         if self.updates_on_delete() { self.wanted_replicas() } else { partition.unwrap_or(0) }
-    }
-
-    pub fn min_ready_time(self) -> Duration {
-        Duration::from_secs(self.0["spec"]["minReadySeconds"].as_u64().unwrap_or(0))
     }
 
     /// Returns why its pods are not created.

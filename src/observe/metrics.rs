@@ -16,6 +16,10 @@ pub const ZOOKEEPER_OFFSET: &str = "zookeeper_zxid";
 /// 1 for the leader of a quorum.
 pub const IS_ACTIVE: &str = "kafka_controller_kafkacontroller_activecontrollercount";
 pub const IS_ZOOKEEPER_LEADER: &str = "zookeeper_is_leader";
+/// 1 for a controller that a dynamic quorum does not count.
+pub const IS_OBSERVER: &str = "kraft_is_observer";
+/// The age in milliseconds of the last record that a controller has applied.
+pub const APPLY_LAG: &str = "kafka_controller_kafkacontroller_lastappliedrecordlagms";
 
 #[derive(Clone, Debug, Default)]
 pub struct Metrics(BTreeMap<String, Vec<Sample>>);
@@ -71,6 +75,9 @@ impl Metrics {
         let replies: Vec<Value> = lines.map(|line| serde_json::from_str(line).ok()).collect::<Option<_>>()?;
         let mut metrics = Metrics::default();
         for (mbean, attributes) in replies.iter().filter_map(|reply| reply["value"].as_object()).flatten() {
+            if attributes["current-state"] == "observer" {
+                metrics.add(IS_OBSERVER, [], 1.0);
+            }
             let (Some((domain, keys)), Some(value)) = (mbean.split_once(':'), attributes["Value"].as_f64()) else {
                 continue;
             };

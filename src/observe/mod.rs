@@ -36,10 +36,11 @@ use listener::{Advertised, Templates};
 use metrics::Metrics;
 use read::surroundings::Surroundings;
 pub(crate) use read::surroundings::{LIMIT_RANGE, QUOTA};
+use read::tools::Assignment;
+pub(crate) use read::tools::{displaced_leaders, elect_leaders};
 pub(crate) use read::watcher::topic_configs;
 pub(crate) use read::{
-    Depth, MetadataLevel, Partitions, Scope, Spoken, ensemble_obstacle, lacking, metadata_level, partitions, pods,
-    read, read_all, reason, spoken, warnings,
+    Depth, MetadataLevel, Scope, Sight, Spoken, lacking, metadata_level, pods, read, read_all, reason, spoken, warnings,
 };
 
 /// Something that was read, or the reason why it could not be.
@@ -128,6 +129,8 @@ pub(crate) struct Observation {
     pub dials: BTreeMap<String, Dial>,
     /// The flags with which Kafka's tools log in from the container of a broker.
     pub tool_login: Option<String>,
+    /// The replica lists and ISRs. Only a roll reads them, and only while some replica is out of sync.
+    pub assignments: Fact<Vec<Assignment>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

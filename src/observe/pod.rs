@@ -130,9 +130,12 @@ pub fn uses_zookeeper(pod: &Value) -> bool {
     env(pod, "CPGEN_WAIT_ZOOKEEPER").is_some()
 }
 
+pub fn ordinal(pod: &Value) -> Option<u64> {
+    name(pod).rsplit('-').next()?.parse().ok()
+}
+
 pub fn node_id(pod: &Value) -> Option<u64> {
-    let ordinal: u64 = name(pod).rsplit('-').next()?.parse().ok()?;
-    ordinal.checked_add(env(pod, "CPGEN_FIRST_ID")?.parse().ok()?)
+    ordinal(pod)?.checked_add(env(pod, "CPGEN_FIRST_ID")?.parse().ok()?)
 }
 
 /// Reads a time of Kubernetes, such as `2026-01-31T12:00:00Z`.
@@ -141,6 +144,16 @@ pub fn seconds(time: &str) -> Option<i64> {
     let date =
         Date::from_calendar_date(time.get(..4)?.parse().ok()?, Month::try_from(part(5)?).ok()?, part(8)?).ok()?;
     Some(date.with_hms(part(11)?, part(14)?, part(17)?).ok()?.assume_utc().unix_timestamp())
+}
+
+/// True once a pod has mounted its volumes and started a container.
+pub fn has_started(pod: &Value) -> bool {
+    matches!(Pod(pod).phase(), Phase::Running | Phase::Failed)
+}
+
+/// Iterates over the names of a pod's PVCs.
+pub fn claims(pod: &Value) -> impl Iterator<Item = &str> {
+    items(&pod["spec"], "volumes").filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str())
 }
 
 /// A volume with data.

@@ -53,6 +53,7 @@
     <mbean>
       <name>kafka.server:type=raft-metrics</name>
       <attribute mode="read">current-leader</attribute>
+      <attribute mode="read">current-state</attribute>
     </mbean>
     <mbean>
       <name>kafka.server:type=socket-server-metrics,*</name>

@@ -81,6 +81,7 @@ fn no_broker_stops_for_a_pod_that_a_limit_range_or_pod_security_refuses() {
     lab.ends(&mut world.clone(), "-f old.yaml", 0, &[]);
     lab.ends(&mut world, "rollback", 0, &[]);
     lab.assert_complete(&world, "old", "");
+    world.settle();
     world.admission.most_memory = Some("1Gi");
     is_refused(&lab, &world, "restart kafka", &[]);
 }

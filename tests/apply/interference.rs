@@ -24,6 +24,8 @@ use crate::support::platform::merged;
 
 /// Each event meets every question, and one in so many other moments.
 const STRIDE: usize = 61;
+/// The same for an apply that rolls pods. It has about three times the calls, because it asks Kafka before each pod.
+const ROLL_STRIDE: usize = 149;
 
 /// One in so many pairs of a kill and an event is tried.
 const KILL_STRIDE: usize = 131;
@@ -96,7 +98,7 @@ impl Trial {
             ("fail before", Event::FailBefore),
             ("fail after", Event::FailAfter),
         ];
-        let stride = stride(STRIDE);
+        let stride = stride(if calm.said.contains("nodes: ") { ROLL_STRIDE } else { STRIDE });
         let (mut runs, mut faults) = (0, Vec::new());
         for (moment, kind) in calm.moments.iter().enumerate() {
             for (number, (name, event)) in events.iter().enumerate() {
@@ -184,7 +186,9 @@ impl Trial {
         }
         let (before, after) = run.moments.split_at(moment.min(run.moments.len()));
         let is_last_question = after.first() == Some(&Moment::Question) && !after[1..].contains(&Moment::Question);
-        let was_shown = |name: &&ObjectRef| name.kind != "job" && self.start.objects.contains_key(name);
+        // A stage shows the workloads that roll, and replaces whichever of their pods are outdated.
+        let was_shown =
+            |name: &&ObjectRef| !["job", "pod"].contains(&&*name.kind) && self.start.objects.contains_key(name);
         let is_recreated = is_last_question && matches!(event, Event::Recreate(_)) && !before.contains(&Moment::Write);
         if let Some(name) = run.deleted.iter().find(was_shown).filter(|_| is_recreated && calm.said.contains("prune: "))
         {

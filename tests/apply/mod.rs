@@ -17,6 +17,8 @@ mod partial;
 mod passwords;
 mod pruning;
 mod restarts;
+mod roll_model;
+mod rolls;
 mod runner;
 mod second_day;
 mod size;

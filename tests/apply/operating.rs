@@ -207,7 +207,7 @@ fn stopped(world: &World) -> String {
 fn a_restart_waits_for_the_isrs_and_takes_the_leader_last() {
     let (lab, start) = answering();
     for (word, pods) in [
-        ("", "kafka-0 kafka-1 kafka-2 kafka-b-0 kraft-0 kraft-2 kraft-1"),
+        ("", "kraft-0 kraft-2 kraft-1 kafka-0 kafka-1 kafka-2 kafka-b-0"),
         (" kafka", "kafka-0 kafka-1 kafka-2 kafka-b-0"),
         (" orders-kafka-b", "kafka-b-0"),
         (" orders-kraft-2", "kraft-2"),
@@ -225,17 +225,24 @@ fn a_restart_waits_for_the_isrs_and_takes_the_leader_last() {
 fn a_restart_stops_if_health_does_not_return() {
     let (lab, mut world) = answering();
     world.kafka.as_mut().unwrap().slow = Some("orders-kafka-1");
-    lab.ends(&mut world, "restart kafka", 1, &["no further pod stops", "partitions are under-replicated"]);
+    lab.ends(&mut world, "restart kafka", 1, &["no further pod stops", "orders-kafka-1 has not rejoined the ISR"]);
     lab.ends(&mut world, "restart kafka", 1, &["--accept unhealthy"]);
     lab.ends(&mut world, "restart kafka --accept unhealthy", 1, &["no further pod stops"]);
-    assert_eq!(stopped(&world), "kafka-0 kafka-1");
+    // Only the broker that is out of sync can be spared.
+    assert_eq!(stopped(&world), "kafka-0 kafka-1 kafka-1");
     // A broker that runs without being Ready may have the only complete replica.
     let mut pod = world.get("pod/orders-kafka-2").unwrap().clone();
     pod["status"]["conditions"][0]["status"] = "False".into();
     world.store(pod);
-    assert_eq!(lab.ends(&mut world, "restart kafka --accept unhealthy", 1, &["2 of 3 pods are Ready"]).writes, 0);
-    // What cannot be read is not healthy.
-    let mut silent = lab.installed("a");
+    world.kafka.as_mut().unwrap().unready_in_sync = Some("orders-kafka-2");
+    let line = "restart orders-kafka-2 --accept unhealthy";
+    assert_eq!(
+        lab.ends(&mut world, line, 1, &["without orders-kafka-2, 1 partition would fall below min ISR"]).writes,
+        0
+    );
+    // What cannot be read is no reason to stop a pod.
+    let mut silent = answering().1;
+    silent.kafka = None;
     assert_eq!(lab.ends(&mut silent, "restart --accept unhealthy", 1, &["unknown"]).writes, 0);
 }
 

@@ -108,7 +108,7 @@ fn what_has_happened_meanwhile_stops_the_write() {
 #[test]
 fn a_run_that_gives_up_says_what_is_half_done() {
     let trial = Trial::new(json!({}), larger_disks(), APPLY);
-    let [.., creation, _managers] = trial.writes()[..] else { panic!("too few writes") };
+    let [.., creation, _managers, _release, _annotation] = trial.writes()[..] else { panic!("too few writes") };
     let (outcome, mut world) = trial.run(creation, Outage { length: 60 * MINUTE, has_effect: false, meanwhile: None });
     assert!(outcome.code == Some(3) && outcome.time < 2 * MINUTE, "{:?}: {}", outcome.time, outcome.said);
     assert!(world.get("statefulset.apps/orders-kafka").is_none());

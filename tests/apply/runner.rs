@@ -21,6 +21,25 @@ fn a_plain_change_is_left_to_the_tool() {
 }
 
 #[test]
+fn the_runner_rolls_a_plain_change_itself_for_a_sick_broker_or_for_batches() {
+    for (is_sick, batch, text) in
+        [(false, 1, "no stages"), (true, 1, "stopping orders-kafka-0"), (false, 2, "stopping orders-kafka-0")]
+    {
+        let mut site = Site::new("flux");
+        site.world = World::answering();
+        site.syncs("old", &[]);
+        site.amend(
+            "restart",
+            "old",
+            &json!({ "kafka": { "podAnnotations": { "a": "b" }, "rollout": { "batch": batch } } }),
+        );
+        site.world.kafka.as_mut().unwrap().hung.extend(is_sick.then_some("orders-kafka-0"));
+        site.syncs("restart", &[text]);
+        assert_eq!(site.syncs("restart", &["no stages"]).writes, 0);
+    }
+}
+
+#[test]
 fn one_commit_runs_the_stages_and_a_second_passes_the_point_of_no_return() {
     for tool in TOOLS {
         let mut site = Site::new(tool);

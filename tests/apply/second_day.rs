@@ -226,7 +226,7 @@ fn a_dry_run_changes_nothing_and_ctrl_c_frees_the_lock() {
     assert!(lab.interrupt(&mut world, "-f new.yaml", "planning from").contains("this run has changed nothing"));
     assert!(world.objects == before);
     let said = lab.interrupt(&mut world, "-f new.yaml", "updated");
-    assert!(said.contains("Kubernetes goes on with statefulset.apps/orders-kafka"), "{said}");
+    assert!(said.contains("the roll of statefulset.apps/orders-kafka is held"), "{said}");
     assert_eq!(world.of_kind("Lease").count(), 0);
     assert!(lab.run(&mut world, "-f old.yaml", End::AfterWrites(1)).code.is_none());
     lab.ends(&mut world, "-f old.yaml", 0, &["has the lock", "complete"]);

@@ -114,12 +114,29 @@ fn a_job_asks_kafka_before_each_broker() {
 #[test]
 fn a_server_of_zookeeper_waits_for_the_others() {
     let (lab, mut world) = release();
-    world.forbidden = &["pods/exec"];
-    lab.ends(&mut world, "plan", 1, &["rel-cp-zookeeper-0 stays", "you may not use pods/exec"]);
-    world.forbidden = &[];
+    let mut without_exec = world.clone();
+    without_exec.forbidden = &["pods/exec"];
+    lab.ends(&mut without_exec, "plan", 1, &["you may not use pods/exec", "--accept unchecked-stop"]);
+    assert!(!without_exec.kafka.as_ref().unwrap().stopped.iter().any(|pod| pod.starts_with("rel-cp-zookeeper")));
+    lab.ends(&mut without_exec, "plan --accept unchecked-stop", 0, &["risk[unchecked-stop]", "complete"]);
     world.kafka.as_mut().unwrap().outside_quorum = Some("rel-cp-zookeeper-2");
     lab.ends(&mut world, "plan", 1, &["rel-cp-zookeeper-2 is not in the quorum", "no progress"]);
-    assert!(!world.kafka.unwrap().stopped.iter().any(|pod| pod.starts_with("rel-cp-zookeeper")));
+    let stopped = world.kafka.unwrap().stopped;
+    assert_eq!(
+        Vec::from_iter(stopped.iter().filter(|pod| pod.starts_with("rel-cp-zookeeper"))),
+        ["rel-cp-zookeeper-2"]
+    );
+}
+
+#[test]
+fn the_rollback_replaces_two_brokers_that_are_down() {
+    let (lab, mut world) = release();
+    lab.interrupt(&mut world, "plan", "stopping rel-cp-kafka-2");
+    world.settle();
+    for pod in ["pod/rel-cp-kafka-0", "pod/rel-cp-kafka-1"] {
+        world.edit(pod, |pod| pod["status"] = serde_json::json!({ "phase": "Pending" }));
+    }
+    lab.ends(&mut world, "plan --rollback", 0, &["statefulset/rel-cp-kafka: 3 of 3 replaced", "complete"]);
 }
 
 #[test]

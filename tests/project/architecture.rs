@@ -50,7 +50,8 @@ const CPGEN: Table = &[
     ),
     ("host", &["terminal"]),
     ("cluster", &["terminal", "host", "passwords", "manifest"]),
-    ("observe", &["passwords", "model", "manifest", "overview", "cluster"]),
+    ("roller", &[]),
+    ("observe", &["passwords", "model", "manifest", "overview", "cluster", "roller"]),
     (
         "apply",
         &[
@@ -66,6 +67,7 @@ const CPGEN: Table = &[
             "overview",
             "plan",
             "cluster",
+            "roller",
             "observe",
         ],
     ),

@@ -111,6 +111,11 @@ const ANNOTATIONS: &[Entry] = &[
     ["cpgen.dev/succeeded", "Jobs", "Its program has succeeded, and `cpgen apply` has suspended it to stop a sidecar."],
     ["cpgen.dev/restored-from", "what a restore creates", "The uid of the VolumeSnapshot in the backup."],
     [
+        "cpgen.dev/held-roll",
+        "StatefulSets, while cpgen rolls them",
+        "The [hold](../concepts/roller.md#the-hold), as JSON: `format` 1, and the update strategies `wanted` and `held`.",
+    ],
+    [
         "cpgen.dev/stop-at",
         "pods, during `cpgen uninstall`",
         "When they stop. It makes the kubelet fetch their ConfigMap.",

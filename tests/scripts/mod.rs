@@ -7,6 +7,7 @@ mod gates;
 mod removal;
 mod shared;
 mod startup;
+mod tools;
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};

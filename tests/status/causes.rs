@@ -176,6 +176,21 @@ fn with_all_of_kafka_down_no_pod_is_entered() {
 }
 
 #[test]
+fn a_silent_broker_is_to_be_restarted_only_if_the_controller_has_fenced_it() {
+    let site = kafka();
+    site.answers("orders-kafka-1").is_frozen = true;
+    site.controller("orders-kraft-0", "ActiveBrokerCount", 3);
+    let problem = site.json(1)["problems"][0].to_string();
+    assert!(problem.contains("Do not restart it yet") && !problem.contains("cpgen restart"), "{problem}");
+    site.controller("orders-kraft-0", "ActiveBrokerCount", 2);
+    site.replicas("orders-kafka-0", "LeaderCount", 11);
+    assert_eq!(
+        site.json(1)["problems"][0]["next"],
+        "cpgen restart orders-kafka-1 --name orders -n streaming --accept unhealthy"
+    );
+}
+
+#[test]
 fn a_pod_that_runs_says_what_it_waits_for() {
     let mut site = kafka();
     site.fail("orders-kafka-1", json!({ "running": {} }), json!({}));

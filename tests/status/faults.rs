@@ -203,6 +203,12 @@ const WORK: &[Fault] = &[
         site.answers("orders-connect-0").connectors =
             json!({ "a": { "status": { "connector": { "state": "FAILED" }, "tasks": [] } } })
     }),
+    ("warning:held-roll", |site| {
+        let (set, held) = (site.object("orders-kafka"), json!({ "type": "OnDelete" }));
+        let note = json!({ "format": 1, "wanted": set["spec"]["updateStrategy"], "held": held });
+        (set["metadata"]["annotations"]["cpgen.dev/held-roll"], set["spec"]["updateStrategy"]) =
+            (note.to_string().into(), held);
+    }),
     ("warning:unfinished-plan", |site| {
         let metadata = json!({ "name": "orders-apply", "namespace": "streaming" });
         site.kept.push(json!({ "kind": "ConfigMap", "metadata": metadata, "data": { "stage": "01-add-brokers" } }));

@@ -168,6 +168,7 @@ data:
         <mbean>
           <name>kafka.server:type=raft-metrics</name>
           <attribute mode="read">current-leader</attribute>
+          <attribute mode="read">current-state</attribute>
         </mbean>
         <mbean>
           <name>kafka.server:type=socket-server-metrics,*</name>
@@ -175,4 +176,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "93d2fd3458804ffc688fa9e163a593ec"
+  checksum: "9e5ac6df6bae727c285a82d1f01757e2"

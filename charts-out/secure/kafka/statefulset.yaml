@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "93d2fd3458804ffc688fa9e163a593ec"
+        cpgen.dev/config-checksum: "9e5ac6df6bae727c285a82d1f01757e2"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -197,6 +197,7 @@ data:
         <mbean>
           <name>kafka.server:type=raft-metrics</name>
           <attribute mode="read">current-leader</attribute>
+          <attribute mode="read">current-state</attribute>
         </mbean>
         <mbean>
           <name>kafka.server:type=socket-server-metrics,*</name>
@@ -204,4 +205,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "9369ab01eb0f05d7330392128373da55"
+  checksum: "3f3c6d4e7eb23893ce730dd2f6edc84b"

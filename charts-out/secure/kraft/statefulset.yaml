@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9369ab01eb0f05d7330392128373da55"
+        cpgen.dev/config-checksum: "3f3c6d4e7eb23893ce730dd2f6edc84b"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

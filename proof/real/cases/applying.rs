@@ -126,10 +126,8 @@ fn folder(stand: &mut Stand) -> Result<String> {
         )
     };
     ensure!(images()? == "confluentinc/cp-kafka:8.3.0\n", "{}", images()?);
-    // Simulated nodes cannot tell their metadata version.
-    apply(&["upgrade", "--rollback"])?.ends(1, &["the metadata version is unknown", "--accept version-order"])?;
-    apply(&["upgrade", "--rollback", "--accept", "version-order"])?
-        .ends(0, &["to 01-new-controllers", "to 00-current"])?;
+    // On simulated nodes, a policy denies `exec`.
+    apply(&["upgrade", "--rollback"])?.ends(0, &["not checked: the metadata version", "to 00-current"])?;
     ensure!(images()? == "confluentinc/cp-kafka:7.9.2\n", "{}", images()?);
     apply(&["upgrade", "--accept", "metadata"])?.ends(0, &["01-new-controllers: ", "metadata-version", "complete"])?;
     apply(&["upgrade", "--rollback"])?.ends(1, &["is not rolled back"])?;
@@ -153,7 +151,7 @@ fn waiting(stand: &mut Stand) -> Result<String> {
     let holder = sh(cluster, &bare, "k get lease orders-apply -o jsonpath='{.spec.holderIdentity}'")?;
     ensure!(holder.contains("(since 20"), "{holder}");
     run.interrupt()?;
-    run.ends(130, &["interrupted: Kubernetes goes on with statefulset.apps/orders-kafka"])?;
+    run.ends(130, &["interrupted: the roll of statefulset.apps/orders-kafka is held"])?;
     ensure!(sh(cluster, &bare, "k get lease -o name")?.is_empty(), "the Lease is left");
     Ok(format!("waited with {percent:.1} % of a core, kubectl included; Ctrl-C freed the lock"))
 }

@@ -34,9 +34,25 @@ pub fn start(kubeconfig: &Path, logs: &Path) -> Result<Process> {
     Process::start("kwok", logs, &mut command)
 }
 
-/// Returns the manifests of the nodes and their volumes.
+/// No process runs on these nodes. A policy says so, because cpgen would wait for the answers of Kafka before it stops a pod.
+const NO_EXEC: &str = "---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: { name: no-exec }
+spec:
+  matchConstraints:
+    resourceRules: [{ apiGroups: [''], apiVersions: [v1], operations: [CONNECT], resources: [pods/exec] }]
+  validations: [{ expression: 'false', message: no process runs here }]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: { name: no-exec }
+spec: { policyName: no-exec, validationActions: [Deny] }
+";
+
+/// Returns the manifests of the nodes, their volumes and their policy.
 pub fn manifests() -> String {
-    let mut text = volumes::classes();
+    let mut text = volumes::classes() + NO_EXEC;
     for index in 1..=NODES {
         let (name, zone) = (name(index), zone(index));
         let _ = write!(

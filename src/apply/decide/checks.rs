@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use kube_verdict::diff::{Diff, Id};
+use kube_verdict::diff::Diff;
 use kube_verdict::source::counted;
 use serde_json::Value;
 
@@ -15,18 +15,20 @@ use super::downgrade::Downgrade;
 use super::objections::Situation;
 use super::protocol::{Lowering, lowerings};
 use super::pvcs;
+use super::rolling::{hazard_objection, restarted};
 use crate::apply::look::Snapshot;
 use crate::apply::look::facts::{Facts, is_url};
-use crate::apply::look::inventory::{carried, is_deleted, values_of};
+use crate::apply::look::inventory::{carried, is_node_set, values_of};
 use crate::apply::{Error, Result, shortened};
 use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
 use crate::cluster::{ObjectRef, Outline};
 use crate::manifest::Object;
-use crate::observe::{Fact, Partitions, pod};
+use crate::observe::live::Workload;
+use crate::observe::{Depth, Sight, pod};
 use crate::overview::{DEFAULT, PULL_KEY, Requirement, referenced};
 use crate::plan::format::Action;
-use crate::plan::of_id;
+use crate::roller::{self, Danger, Hazard, Quorum, Verdict, Waivers, may_stop};
 
 #[derive(Clone, Default)]
 pub struct Checks {
@@ -36,6 +38,10 @@ pub struct Checks {
     required: Vec<Requirement>,
     /// The pods that stop and have to come back.
     pub stopping: Vec<StoppingPod>,
+    /// Their workloads, which may be those of a chart, or have been deleted without their pods.
+    pub workloads: Vec<Value>,
+    /// True after the approval. Kafka is then asked only by the roll itself.
+    is_repetition: bool,
     /// True if the user shall hear of the partitions that cannot spare a broker.
     warns_of_outage: bool,
     /// True if the manifests show already that the restart erases the only copy of something.
@@ -51,11 +57,10 @@ pub struct StoppingPod {
     /// All pods of a Deployment are one entry, with its name.
     pub name: String,
     is_of_deployment: bool,
-    pub claims: Vec<String>,
+    has_claims: bool,
     /// What it needs in order to start again.
     required: Vec<Requirement>,
-    is_broker: bool,
-    has_ephemeral_disk: bool,
+    is_node: bool,
 }
 
 #[derive(Default)]
@@ -79,13 +84,12 @@ impl StoppingPod {
             is_for_start && !one.keys.contains_key(PULL_KEY) && own.contains(&(one.kind, one.name.clone()))
         };
         let required: Vec<Requirement> = external.iter().filter(is_needed).cloned().collect();
-        let pod = |(name, claims)| StoppingPod {
+        let pod = |(name, claims): (String, Vec<String>)| StoppingPod {
             name,
             is_of_deployment: live["kind"] == "Deployment",
-            claims,
+            has_claims: !claims.is_empty(),
             required: required.clone(),
-            is_broker: pod::component(live) == "kafka",
-            has_ephemeral_disk: pod::disks(&live["spec"]["template"]).iter().any(|disk| disk.claim.is_none()),
+            is_node: manifest.map_or(is_node_set(live), |manifest| is_node_set(&manifest.value)),
         };
         pvcs::by_pod(live).into_iter().map(pod).collect()
     }
@@ -132,6 +136,13 @@ impl Checks {
             Action::ReplacePods { stateful_set, .. } => Some(ObjectRef::stateful_set(stateful_set)),
             _ => None,
         }));
+        let is_unfinished = |set: &&ObjectRef| {
+            inventory
+                .get(set)
+                .map(Workload)
+                .is_some_and(|live| !live.is_observed() || live.updated_replicas() < live.existing_replicas())
+        };
+        names.extend(inventory.snapshot.held.iter().filter(is_unfinished).cloned());
         let stops_all = stage.stops_all();
         let stops = |manifest: &&Object| {
             names.contains(&ObjectRef::of(&manifest.value)) || stops_all && manifest.kind() == "StatefulSet"
@@ -144,37 +155,45 @@ impl Checks {
                 sets.push(PodSet::restarted(live, inventory.snapshot));
             }
         }
-        let pods = manifests.into_iter().flat_map(|manifest| {
-            // An earlier run may have orphaned the pods.
-            let live = inventory.get(&ObjectRef::of(&manifest.value)).unwrap_or(&manifest.value);
-            StoppingPod::all(live, Some(manifest), &external)
-        });
+        // An earlier run may have orphaned the pods.
+        let live =
+            |manifest: &&Object| inventory.get(&ObjectRef::of(&manifest.value)).unwrap_or(&manifest.value).clone();
+        let workloads = Vec::from_iter(manifests.iter().map(live));
+        let pods = workloads
+            .iter()
+            .zip(manifests)
+            .flat_map(|(live, manifest)| StoppingPod::all(live, Some(manifest), &external));
+        let pods = pods.collect();
         let lowerings = lowerings(stage.wanted(), &Vec::from_iter(names.iter().cloned()), inventory.snapshot);
         Checks {
             warns_of_outage: !stops_all,
             lowerings,
+            workloads,
             pod_sets: vec![sets],
-            ..Checks::of_pods(pods.collect(), &transition.diff)
+            ..Checks::of_pods(pods, &transition.diff)
         }
     }
 
-    /// Returns what is checked again just before one pod stops, or before all of them roll.
-    pub fn repeated(&self, pod: Option<&Value>) -> Checks {
-        Checks {
-            stopping: self.stopping.iter().filter(|own| pod.is_none_or(|pod| own.is(pod))).cloned().collect(),
-            knows_only_copy: self.knows_only_copy,
-            downgrades: self.downgrades.iter().filter(|_| pod.is_none()).cloned().collect(),
-            lowerings: self.lowerings.iter().filter(|_| pod.is_none()).cloned().collect(),
-            ..Checks::default()
+    /// Returns what is checked again just before some pods stop, or before the apply that makes all of them outdated.
+    pub fn repeated(&self, pods: Option<&[&Value]>) -> Checks {
+        let (stopping, workloads) = (self.stopping.clone(), self.workloads.clone());
+        let mut checks = Checks { stopping, workloads, is_repetition: true, ..Checks::default() };
+        match pods {
+            Some(pods) => checks.stopping.retain(|stopping| pods.iter().any(|pod| stopping.is(pod))),
+            None => (checks.downgrades, checks.lowerings) = (self.downgrades.clone(), self.lowerings.clone()),
         }
+        checks
     }
 
     pub fn requirements(&self) -> impl Iterator<Item = &Requirement> {
         self.required.iter().chain(self.stopping.iter().flat_map(|pod| &pod.required))
     }
 
-    pub fn needs_partitions(&self) -> bool {
-        self.stopping.iter().any(|pod| pod.is_broker && (self.warns_of_outage || pod.has_ephemeral_disk))
+    /// Returns how closely the pods that stop have to be read.
+    pub fn depth(&self) -> Option<Depth> {
+        let asks_kafka = !self.is_repetition && self.stopping.iter().any(|pod| pod.is_node);
+        let has_claims = self.stopping.iter().any(|pod| pod.has_claims);
+        if asks_kafka { Some(Depth::Pods) } else { has_claims.then_some(Depth::Lists) }
     }
 
     /// The error is a refusal that no acceptance lifts.
@@ -188,18 +207,13 @@ impl Checks {
         for (lowering, brokers) in self.lowerings.iter().zip(facts.spoken.iter().cycle()) {
             lowering.judge(brokers, &mut findings)?;
         }
-        self.judge_claims(facts, &mut findings);
+        if let Some(sight) = &facts.sight {
+            self.judge_stops(sight, &mut findings);
+        }
         if let Some(policies) = &facts.policies {
             for (sets, trials) in self.pod_sets.iter().zip(&facts.trials) {
                 admission::judge(sets, trials, policies, &mut findings);
             }
-        }
-        match &facts.partitions {
-            Some(Fact::Known(partitions)) => self.judge_partitions(partitions, &mut findings),
-            Some(Fact::Unknown(reason)) => {
-                findings.notes.push(format!("not checked: which partitions cannot spare a broker, because {reason}"));
-            }
-            None => {}
         }
         Ok(findings)
     }
@@ -255,60 +269,63 @@ impl Checks {
         Ok(())
     }
 
-    fn judge_claims(&self, facts: &Facts, findings: &mut Findings) {
-        match &facts.claims {
-            Some(claims) => findings.objections.extend(claims.iter().filter_map(terminating)),
-            None => {
-                findings.notes.push("not checked: the PVCs of the pods that restart, which you may not read".to_owned())
-            }
-        }
+    /// Returns the objection to a hazard, unless the manifests have shown it already.
+    pub fn objection(&self, hazard: &Hazard) -> Option<Objection> {
+        (hazard.danger != Danger::OnlyCopy || !self.knows_only_copy).then(|| hazard_objection(hazard))
     }
 
-    fn judge_partitions(&self, partitions: &Partitions, findings: &mut Findings) {
-        let mut offline: Vec<&String> = Vec::new();
-        for pod in &self.stopping {
-            let Some(single) = partitions.single.get(&pod.name) else { continue };
-            offline.extend(single);
-            if pod.has_ephemeral_disk && !self.knows_only_copy {
-                let text = format!(
-                    "{} has an ephemeral disk with the only copy of some partitions, which a restart erases",
-                    pod.name
-                );
-                findings.objections.push(
-                    Objection::new(RiskName::ONLY_COPY, text).with_advice(format!("these are {}", shortened(single))),
-                );
-            }
+    /// Shows beforehand what the roller would say now. It decides again before each pod.
+    fn judge_stops(&self, sight: &Sight, findings: &mut Findings) {
+        let platform = &sight.platform;
+        let stops =
+            |node: &usize| sight.pod(*node).is_some_and(|pod| self.stopping.iter().any(|stopping| stopping.is(pod)));
+        let nodes = Vec::from_iter((0..platform.nodes.len()).filter(stops));
+        let has_asked_kafka = self.depth() > Some(Depth::Lists);
+        let mut hazards = roller::hazards(&nodes, platform);
+        hazards.retain(|hazard| has_asked_kafka || hazard.danger != Danger::OnlyCopy);
+        findings.objections.extend(hazards.iter().filter_map(|hazard| self.objection(hazard)));
+        findings
+            .notes
+            .extend(sight.unread().map(|why| format!("not checked: the PVCs of the pods that restart, because {why}")));
+        if !has_asked_kafka || !self.warns_of_outage {
+            return;
         }
-        let mut warn = |count: usize, effect: &str, names: String| {
-            let line = format!("warning: while a broker restarts, {} {effect}{names}", counted(count, "partition"));
-            findings.notes.extend((count > 0).then_some(line));
+        if let Some(reason) = platform.unasked().or(sight.unread_pods()) {
+            findings.notes.push(format!(
+                "not checked: whether Kafka can spare each pod, because {reason}; probes and hooks decide"
+            ));
+        }
+        let is_repair = |node: &usize| platform.serves_nothing(&platform.nodes[*node]);
+        let obstacle = |node: &usize| match may_stop(&[*node], platform, Waivers::NONE) {
+            Verdict::Wait(reason) | Verdict::Unknown(reason) => Some(reason),
+            Verdict::Yes | Verdict::Risk(_) => None,
         };
-        warn(offline.len(), "with one replica will be offline: ", shortened(&offline));
-        let effect = "at min ISR will refuse writes with acks=all";
-        warn(partitions.at_min_isr.len(), effect, format!(": {}", shortened(&partitions.at_min_isr)));
-        warn(usize::try_from(partitions.unnamed).unwrap_or(usize::MAX), effect, String::new());
-    }
-}
-
-/// Iterates over the workloads whose pods are replaced. Pods that stop for good have risks of their own.
-fn restarted(diff: &Diff) -> impl Iterator<Item = ObjectRef> {
-    let stays = |id: &Id| diff.outcomes.iter().any(|outcome| outcome.id == *id && outcome.new.is_some());
-    let rolls =
-        diff.restarts.iter().filter(move |restart| restart.because != ["spec.replicas"] && stays(&restart.workload));
-    rolls.map(|restart| of_id(&restart.workload))
-}
-
-/// Objects to stopping the pod of a PVC that is being deleted.
-pub fn terminating(claim: &Value) -> Option<Objection> {
-    is_deleted(claim).then(|| {
-        let text =
-            format!("PVC {} is being deleted, and goes with its data as soon as its pod stops", pod::name(claim));
-        let advice = claim["spec"]["volumeName"].as_str().map(|volume| {
-            let patch = r#"'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'"#;
-            format!("to keep the data, first run `kubectl patch pv {volume} -p {patch}`")
+        if let Some(reason) = nodes.iter().find_map(obstacle) {
+            let repair = if nodes.iter().any(is_repair) { "pods that serve nothing go first, and " } else { "" };
+            findings.notes.push(format!("note: {repair}a pod stays while Kafka needs it; now, {reason}"));
+        }
+        let interrupted = platform.listed().iter().filter(|partition| {
+            partition.has_no_spare() && partition.in_sync.iter().any(|replica| nodes.contains(replica))
         });
-        Objection::new(RiskName::TERMINATING_PVC, text).with_advice(advice.unwrap_or_default())
-    })
+        let (single, at_min_isr): (Vec<_>, Vec<_>) = interrupted.partition(|partition| partition.replicas.len() == 1);
+        for (partitions, effect) in
+            [(single, "with one replica will be offline"), (at_min_isr, "at min ISR will refuse writes with acks=all")]
+        {
+            let names = Vec::from_iter(partitions.iter().map(|partition| &partition.name));
+            if !names.is_empty() {
+                let count = counted(names.len(), "partition");
+                findings
+                    .notes
+                    .push(format!("warning: while a broker restarts, {count} {effect}: {}", shortened(&names)));
+            }
+        }
+        for (quorum, title) in [(Quorum::Kraft, "controller"), (Quorum::ZooKeeper, "ZooKeeper server")] {
+            let members = platform.nodes.iter().filter(|node| node.quorum == Some(quorum)).count();
+            if members < 3 && nodes.iter().any(|node| platform.nodes[*node].quorum == Some(quorum)) {
+                findings.notes.push(format!("warning: while a {title} restarts, a quorum of {members} has no leader"));
+            }
+        }
+    }
 }
 
 fn missing(wanted: &Requirement, found: Option<&Outline>) -> Vec<Objection> {

@@ -5,12 +5,14 @@ use std::collections::BTreeSet;
 use kube_verdict::diff::{Change, Outcome, Pods, Status, report};
 
 use super::objections::Situation;
+use super::rolling::holds;
 use super::steps;
 use crate::apply::look::fields::editor;
-use crate::apply::look::inventory::is_protected;
+use crate::apply::look::inventory::{is_protected, values_of};
 use crate::apply::{listed, shortened};
 use crate::cluster::ObjectRef;
 use crate::observe::live::Workload;
+use crate::observe::roll::batch_size;
 use crate::plan::of_id;
 
 pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<String> {
@@ -28,14 +30,7 @@ pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<
         }
     }
     lines.extend(undone_edits(situation));
-    for restart in situation.restarts() {
-        let is_reported =
-            is_dry_run && transition.diff.restarts.iter().any(|known| known.workload.name == restart.workload);
-        if !is_reported {
-            let verb = if restart.only_stops() { "shrink" } else { "restart" };
-            lines.push(format!("  {verb} {}: {}", restart.workload, restart.course));
-        }
-    }
+    lines.extend(restarts(situation, is_dry_run));
     lines.extend(stopped_pods(situation));
     let kept = inventory.staying(stage.wanted()).filter(|object| is_protected(object)).map(ObjectRef::of);
     lines.extend(steps::kept_line(&Vec::from_iter(kept)));
@@ -44,6 +39,29 @@ pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<
     }
     if is_first && !inventory.strangers.is_empty() {
         lines.push(format!("  left alone, because cpgen has not applied them: {}", shortened(&inventory.strangers)));
+    }
+    lines
+}
+
+fn restarts(situation: &Situation, is_dry_run: bool) -> Vec<String> {
+    let Situation { stage, inventory, transition, .. } = situation;
+    let holds = holds(situation);
+    let resumed = Vec::from_iter(holds.keys().filter(|set| inventory.snapshot.held.contains(set)));
+    let mut lines = Vec::from_iter(
+        resumed.iter().map(|set| format!("  continue the held roll of {}: only its outdated pods restart", set.name)),
+    );
+    for restart in situation.restarts() {
+        let (name, set) = (&restart.workload, ObjectRef::stateful_set(&restart.workload));
+        let is_rolled = !restart.only_stops() && holds.contains_key(&set);
+        let batch = values_of(stage.wanted()).find(|manifest| ObjectRef::of(manifest) == set).map_or(1, batch_size);
+        let is_reported = is_rolled && resumed.contains(&&set)
+            || is_dry_run && transition.diff.restarts.iter().any(|known| known.workload.name == *name);
+        if is_rolled && batch > 1 {
+            lines.push(format!("  restart {name}: one pod first, then up to {batch} together that share no partition"));
+        } else if !is_reported {
+            let verb = if restart.only_stops() { "shrink" } else { "restart" };
+            lines.push(format!("  {verb} {name}: {}", restart.course));
+        }
     }
     lines
 }

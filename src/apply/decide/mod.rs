@@ -23,6 +23,7 @@ mod quota;
 mod restart;
 mod review;
 mod rollback;
+pub(super) mod rolling;
 mod route;
 mod stage;
 mod staging;
@@ -52,7 +53,7 @@ pub(super) use interference::interference;
 pub(crate) use review::{Change, review};
 pub(super) use route::{Ending, Route, Task};
 pub(crate) use staging::{Sides, Stages};
-pub(super) use steps::{BeforePod, Step, lacks_claim};
+pub(super) use steps::Step;
 
 /// What the user asks for.
 pub(crate) enum Goal {

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::checks::StoppingPod;
 use super::interference::{Effect, deletion};
+use super::rolling::{Targets, hazard_objection};
 use super::{Checks, Decision, Inputs, PodSet, Standing, Step, objections};
 use crate::apply::look::inventory::{Inventory, Ownership};
 use crate::apply::look::{Snapshot, absence};
@@ -22,15 +23,14 @@ use crate::plan::{Transition, of_id};
 pub fn decide(word: Option<&str>, standing: &Standing, inputs: Inputs) -> Result<Decision> {
     let snapshot = inputs.snapshot;
     let observation = snapshot.health.as_deref().ok_or_else(|| absence(snapshot))?;
-    let (health, mut pods) = (observe::diagnose(observation), roll::chosen(observation, word));
+    let (health, pods) = (observe::diagnose(observation), roll::chosen(observation, word));
     if pods.is_empty() {
         let components: BTreeSet<&str> = roll::chosen(observation, None).into_iter().map(pod::component).collect();
         let (word, components) = (word.unwrap_or("any component"), listed(&Vec::from_iter(components)));
         return Err(Error::Usage(format!("no pod of {word} runs; name a pod, or one of: {components}")));
     }
-    roll::sort(&mut pods, &health);
     let mut decision = Decision { heading: vec![health.summary()], ..Decision::empty(standing) };
-    if health.forbids_restart() {
+    if health.advises_against_restart() {
         let text = "the platform is not healthy, and a restart can make that worse; if you accept, brokers and controllers still wait for the ISRs and the quorum";
         decision.objections.push(Objection::new(RiskName::UNHEALTHY, text));
     }
@@ -38,6 +38,9 @@ pub fn decide(word: Option<&str>, standing: &Standing, inputs: Inputs) -> Result
 
     let workloads =
         BTreeSet::from_iter(pods.iter().filter_map(|pod| roll::workload_of(observation, pod)).map(ObjectRef::of));
+    let endangered =
+        health.findings.endangered.iter().filter(|(name, _)| workloads.iter().any(|one| one.name == *name));
+    decision.objections.extend(endangered.map(|(_, hazard)| hazard_objection(hazard)));
     let (checks, losses) = losses(&workloads, &pods, &standing.ownership, snapshot);
     decision.objections.extend(losses);
 
@@ -53,7 +56,7 @@ pub fn decide(word: Option<&str>, standing: &Standing, inputs: Inputs) -> Result
             format!("  clients will see an outage, because these pods have no second replica: {}", listed(&single));
         decision.description.push(line);
     }
-    let steps = vec![Step::Restart(pods.into_iter().cloned().collect())];
+    let steps = vec![Step::Roll { targets: Targets::Pods(pods.into_iter().cloned().collect()), job: None }];
     Ok(Decision { checks, steps, question: Some("Go on?".to_owned()), ..decision })
 }
 

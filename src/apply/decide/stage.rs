@@ -62,7 +62,7 @@ pub fn decide(route: &Route, number: usize, stage: &StageRun, standing: &Standin
     let uneven = (is_last && route.stages().any(has_moved)).then(|| cancel::UNEVEN.to_owned());
     decision.steps.extend(lines.chain(uneven).map(Step::Say));
 
-    let asks = number == 0 && (situation.transition.diff.differs() || stage.is_staged);
+    let asks = number == 0 && (situation.transition.diff.differs() || stage.is_staged || !snapshot.held.is_empty());
     Ok(Decision {
         heading: Vec::from_iter(Some(stage.heading.clone()).filter(|heading| !heading.is_empty())),
         description: describe(&situation, number == 0, options.is_dry_run),

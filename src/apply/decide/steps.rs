@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 
 use kube_verdict::diff::Status;
-use kube_verdict::pod::items;
 use serde_json::{Value, json};
 
 use super::objections::{Situation, jobs_without_return};
+use super::rolling::{Targets, holds, lacks_claim};
 use crate::apply::look::fields::{Manifests, is_applied, prepared, successor};
 use crate::apply::look::inventory::{is_deleted, is_node_set, is_protected, is_workload, label, values_of};
 use crate::apply::store::record::Record;
@@ -19,6 +19,7 @@ use crate::manifest::json::text;
 use crate::manifest::{Object, is_carried_values, keep_marks};
 use crate::model::resolved::STAGE_LABEL;
 use crate::observe::live::{Job, Workload};
+use crate::observe::roll::hold;
 use crate::observe::rollout::pods_of;
 use crate::observe::sidecar;
 use crate::plan::format::{Action, Check};
@@ -61,47 +62,41 @@ pub enum Step {
     /// Creates a deleted StatefulSet again, with the owners of its fields.
     Recreate(Value),
     Apply(Vec<Value>),
-    ReplacePods(ObjectRef, Option<BeforePod>),
-    /// Stops these pods one at a time.
-    Restart(Vec<Value>),
+    /// Merges the patch of a hold into each StatefulSet.
+    Hold(Vec<(ObjectRef, Value)>),
+    /// Stops pods as the roller decides. `job` is a [`Step::RunJob`] that has to pass before each pod that serves.
+    Roll {
+        targets: Targets,
+        job: Option<Box<Step>>,
+    },
+    /// Applies StatefulSets without their hold.
+    Release(Vec<Value>),
     /// Tells these nodes that all of them stop, so that their preStop hooks do not wait for each other.
     AnnounceStop(Vec<Value>),
-    /// Waits for workloads and Jobs. With `true`, also for pods that the update strategy leaves to the user.
-    Wait(Vec<ObjectRef>, bool),
+    /// Waits for workloads and Jobs. With `needs_all_pods`, also for pods that the update strategy leaves to the user.
+    Wait {
+        names: Vec<ObjectRef>,
+        needs_all_pods: bool,
+    },
     WaitUntilGone(Vec<Value>),
     /// Looks whether the cluster is still as the task has left it.
     Verify,
 }
 
-/// What has to pass before each pod that is Ready stops.
-pub enum BeforePod {
-    /// All other servers of ZooKeeper serve.
-    Ensemble,
-    /// A [`Step::RunJob`].
-    Job(Box<Step>),
-}
-
 impl Step {
     pub fn is_empty(&self) -> bool {
         match self {
-            Step::Remove(names, _) | Step::Prune(names) | Step::Wait(names, _) => names.is_empty(),
+            Step::Remove(names, _) | Step::Prune(names) | Step::Wait { names, .. } => names.is_empty(),
             Step::Apply(objects)
             | Step::Create(objects)
+            | Step::Release(objects)
             | Step::AnnounceStop(objects)
             | Step::WaitUntilGone(objects) => objects.is_empty(),
-            Step::MarkPvcs(patches) => patches.is_empty(),
+            Step::MarkPvcs(patches) | Step::Hold(patches) => patches.is_empty(),
+            Step::Roll { targets: Targets::Held(sets), .. } => sets.is_empty(),
             _ => false,
         }
     }
-}
-
-/// True if a pod has no volume for one of the claim templates of its StatefulSet.
-pub fn lacks_claim(set: &Value, pod: &Value) -> bool {
-    let has_volume = |claim: &Value| {
-        items(&pod["spec"], "volumes")
-            .any(|volume| volume["name"] == claim["metadata"]["name"] && volume["persistentVolumeClaim"].is_object())
-    };
-    !items(&set["spec"], "volumeClaimTemplates").all(has_volume)
 }
 
 /// Returns the Job with this label among `objects`, and all objects with that label.
@@ -183,6 +178,7 @@ pub fn settled(situation: &Situation) -> BTreeSet<ObjectRef> {
     let is_settled = |name: &ObjectRef, manifest: &Value| {
         let stays = !changing.contains(name)
             && !situation.replacements.contains(name)
+            && !inventory.snapshot.held.contains(name)
             && label(manifest, STAGE_LABEL).is_none();
         inventory.get(name).filter(|_| stays).is_some_and(|live| {
             let is_at_rest =
@@ -233,7 +229,12 @@ fn successor_for(manifest: &Value, situation: &Situation, recreated: &[Value]) -
     let before = inventory.rendered_before(stage.previous(), stage.wanted()).remove(&name);
     let mut after = manifest.clone();
     keep_marks(old, &mut after);
-    Some(successor(old, Manifests { before, after: &after }, &inventory.mode))
+    let mut set = successor(old, Manifests { before, after: &after }, &inventory.mode);
+    // The server refuses `OnDelete` beside the defaults of the old strategy.
+    if hold::is_held(manifest) {
+        set["spec"]["updateStrategy"] = manifest["spec"]["updateStrategy"].clone();
+    }
+    Some(set)
 }
 
 /// Applies manifests in their order. A `recreated` StatefulSet is created in its turn, when its ConfigMaps are in place.
@@ -274,11 +275,12 @@ pub fn earlier_rollouts(situation: &Situation) -> Option<Step> {
     };
     let unchanged = situation.transition.diff.outcomes.iter().filter(|outcome| outcome.status == Status::Unchanged);
     let sets = unchanged.filter_map(|outcome| situation.inventory.get(&of_id(&outcome.id)));
-    let rolling: Vec<ObjectRef> = sets.filter(|set| is_node_set(set) && is_rolling(set)).map(ObjectRef::of).collect();
+    let rolling = sets.filter(|set| is_node_set(set) && is_rolling(set)).map(ObjectRef::of);
+    let rolling = Vec::from_iter(rolling.filter(|name| !situation.inventory.snapshot.held.contains(name)));
     let stage = situation.stage;
     // Larger PVCs restart no pod, and may be what a stuck rollout needs.
     let is_ordered = stage.is_staged && !stage.is_rollback && !stage.has_begun && !stage.edge.restarts.is_empty();
-    (is_ordered && !rolling.is_empty()).then_some(Step::Wait(rolling, false))
+    (is_ordered && !rolling.is_empty()).then_some(Step::Wait { names: rolling, needs_all_pods: false })
 }
 
 /// Returns the labels of the Jobs without return that the cluster lacks, although the plan takes them for done. They wait for the
@@ -310,7 +312,10 @@ pub fn of_action(
     let orphan = |names: &[ObjectRef]| {
         removal(names.iter().filter(|name| replacements.orphaned.contains(name)).cloned().collect(), Cascade::Orphan)
     };
-    let postponed = postponed(situation);
+    let (postponed, holds) = (postponed(situation), holds(situation));
+    // All held StatefulSets are one roll.
+    let unless_held =
+        |set: ObjectRef, job| (!holds.contains_key(&set)).then_some(Step::Roll { targets: Targets::Stuck(set), job });
     let has_label =
         |object: &Value, stages: &[&str]| label(object, STAGE_LABEL).is_some_and(|stage| stages.contains(&stage));
     Ok(match action {
@@ -334,7 +339,18 @@ pub fn of_action(
                 |name: &ObjectRef| name.is_job() && inventory.get(name).is_some_and(|job| Job(job).has_failed());
             let mut steps = removal(now().map(ObjectRef::of).filter(has_failed).collect(), Cascade::Background);
             let differing = now().filter(|object| !settled.contains(&ObjectRef::of(object)));
-            steps.extend(application(differing.map(|object| with_marks(object, situation)), situation, recreated));
+            // An apply cannot remove the fields of a strategy that have another owner, or none.
+            let staying = holds.iter().filter(|(set, _)| !replacements.contains(set));
+            let patches = staying.filter_map(|(set, hold)| Some((set.clone(), hold.patch(inventory.get(set)?))));
+            steps.push(Step::Hold(patches.collect()));
+            let as_applied = |object: &Value| {
+                let mut manifest = with_marks(object, situation);
+                if let Some(hold) = holds.get(&ObjectRef::of(object)) {
+                    hold.put_on(&mut manifest);
+                }
+                manifest
+            };
+            steps.extend(application(differing.map(as_applied), situation, recreated));
             steps
         }
         Action::Prune { .. } => {
@@ -342,12 +358,12 @@ pub fn of_action(
             vec![Step::Prune(known.difference(&stays).cloned().collect())]
         }
         Action::ReplacePods { stateful_set, check, .. } => {
-            let check = match check {
-                Some(Check::Job { job }) => Some(BeforePod::Job(Box::new(job_of(job, situation)?))),
-                Some(Check::Ensemble) => Some(BeforePod::Ensemble),
-                None => None,
+            let job = match check {
+                Some(Check::Job { job }) => Some(Box::new(job_of(job, situation)?)),
+                // The roller always asks ZooKeeper.
+                Some(Check::Ensemble) | None => None,
             };
-            vec![Step::ReplacePods(ObjectRef::stateful_set(stateful_set), check)]
+            Vec::from_iter(unless_held(ObjectRef::stateful_set(stateful_set), job))
         }
         Action::Wait { objects } => {
             // A run that was killed just after it had made a StatefulSet again has left no diff that asks for this.
@@ -361,7 +377,15 @@ pub fn of_action(
                     && pods_of(set, &inventory.snapshot.pods).iter().any(|pod| lacks_claim(set, pod))
             };
             let replace =
-                values_of(stage.wanted()).filter(has_old_pods).map(|set| Step::ReplacePods(ObjectRef::of(set), None));
+                values_of(stage.wanted()).filter(has_old_pods).filter_map(|set| unless_held(ObjectRef::of(set), None));
+            let has_hold = |name: ObjectRef| {
+                holds.contains_key(&name) || inventory.snapshot.held.contains(&name) && !stage.stops_all()
+            };
+            let held = values_of(stage.wanted()).filter(|set| has_hold(ObjectRef::of(set)));
+            let roll = [
+                Step::Roll { targets: Targets::Held(holds.keys().cloned().collect()), job: None },
+                Step::Release(held.map(|set| with_marks(set, situation)).collect()),
+            ];
             let later: Vec<ObjectRef> =
                 values_of(stage.wanted()).filter(|job| has_label(job, &postponed)).map(ObjectRef::of).collect();
             // A Job that has succeeded may expire at any moment.
@@ -380,7 +404,7 @@ pub fn of_action(
                     .map(|(name, _)| name)
                     .filter(|name| !objects.contains(name) && !is_replaced_later(name)),
             );
-            replace.chain([Step::Wait(names, stage.is_staged)]).collect()
+            roll.into_iter().chain(replace).chain([Step::Wait { names, needs_all_pods: stage.is_staged }]).collect()
         }
         Action::RestorePvcs { objects, .. } => {
             let absent = objects.iter().filter(|object| inventory.snapshot.find(&ObjectRef::of(object)).is_none());

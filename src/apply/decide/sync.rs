@@ -11,6 +11,7 @@ use serde_json::Value;
 use super::classify::Classifier;
 use super::course::{Chooser, Start, Way};
 use super::review::{Change, review};
+use super::rolling::needs_roller;
 use super::{Checks, PodSet, downgrade, pvcs};
 use crate::apply::look::fields::is_scaled_by_hand;
 use crate::apply::look::inventory::{Inventory, Ownership, is_node_set, is_protected, label, values_of};
@@ -49,7 +50,7 @@ pub enum CommitKind {
 impl Classifier<'_> {
     /// True if the runner may leave this commit to the GitOps tool. Otherwise cpgen applies it.
     pub fn may_leave_to_tool(&self, commit: &Commit) -> bool {
-        if !self.is_tool_in_charge() {
+        if !self.is_tool_in_charge() || needs_roller(&commit.diff, commit.objects, self.inputs.snapshot) {
             return false;
         }
         match commit.kind {

@@ -12,8 +12,8 @@ use std::collections::BTreeSet;
 use kube_verdict::pod::items;
 use serde_json::Value;
 
-use super::checks::terminating;
 use super::interference::{Effect, deletion};
+use super::rolling::hazard_objection;
 use super::steps::kept_line;
 use super::{Decision, Standing, Step, objections, pvcs};
 use crate::apply::look::inventory::{Inventory, Ownership, is_protected, label};
@@ -27,6 +27,7 @@ use crate::manifest::is_runner;
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::pod;
+use crate::observe::roll::terminating;
 use crate::observe::rollout::pods_of;
 
 /// What an uninstall finds.
@@ -129,7 +130,10 @@ impl<'s> Removal<'s> {
             let text = "you may not get Secrets, so cpgen cannot tell whether one belongs to an object that it deletes";
             all.push(Objection::new(RiskName::UNCHECKED_REQUIREMENT, text));
         }
-        all.extend(self.staying_claims.iter().filter(|_| !self.pods.is_empty()).filter_map(|claim| terminating(claim)));
+        if !self.pods.is_empty() {
+            let hazards = self.staying_claims.iter().filter_map(|claim| terminating(claim));
+            all.extend(hazards.map(|hazard| hazard_objection(&hazard)));
+        }
         if !self.deleted_claims.is_empty() {
             let text = format!("these PVCs are deleted with their data: {}", listed(&names(&self.deleted_claims)));
             all.push(Objection::new(RiskName::DELETE_PVC, text));

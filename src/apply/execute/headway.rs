@@ -74,21 +74,6 @@ impl Headway {
         sentences
     }
 
-    /// Measures the pod that has replaced `old`. It may be Ready before it is in all its ISRs.
-    pub fn of_successor(
-        &mut self,
-        cluster: &Connection,
-        observation: &Observation,
-        old: &Value,
-        now: Duration,
-    ) -> Option<String> {
-        let new = observation.pods.iter().find(|new| pod::name(new) == pod::name(old) && uid(new) != uid(old))?;
-        if pod::is_ready(new) {
-            return self.of_catching_up(observation, new, now);
-        }
-        self.of_objects(cluster, &[roll::workload_of(observation, new)?], std::slice::from_ref(new), now).pop()?
-    }
-
     /// A Job prints a line for each change, and one a minute while a copy advances.
     fn of_provisioning(&mut self, pod: &Value, log: &str) -> Option<String> {
         let last = log.lines().last();
@@ -110,7 +95,7 @@ impl Headway {
     }
 
     /// Compares each partition of a broker with its largest replica.
-    fn of_catching_up(&mut self, observation: &Observation, broker: &Value, now: Duration) -> Option<String> {
+    pub fn of_catching_up(&mut self, observation: &Observation, broker: &Value, now: Duration) -> Option<String> {
         let name = pod::name(broker);
         let own = observation.readings.get(name)?.known()?.samples(LOG_SIZE);
         let mut gaps: HashMap<(&str, &str), (f64, f64)> =

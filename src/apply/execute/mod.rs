@@ -7,14 +7,16 @@
 mod headway;
 mod pods;
 mod resize;
+mod roll;
 mod wait;
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use super::decide::{BeforePod, Decision, Step};
+use super::approval::Approval;
+use super::decide::{Decision, Step};
 use super::look::Snapshot;
 use super::look::fields::{LAST_APPLIED, Manifests, contains, has_manifest, prepared};
 use super::look::inventory::is_deleted;
@@ -25,8 +27,10 @@ use super::{Error, Result, listed, shortened};
 use crate::cluster::{self, ApplyMode, Attempt, Cascade, ErrorKind, ObjectRef, Patch, references};
 use crate::manifest::runs_on_change;
 use crate::observe::history::Outcome;
-use crate::observe::live::{Job, Pod, uid};
+use crate::observe::live::{Job, uid};
+use crate::observe::roll::hold;
 use crate::plan::overlay;
+use roll::Rolling;
 use wait::Waiter;
 
 /// What has to hold before a step. Each gate includes those above it.
@@ -38,8 +42,8 @@ pub enum Gate<'p> {
     Objects,
     /// The pods that are about to roll would come back.
     Restarts,
-    /// This pod would come back.
-    Pod(&'p Value),
+    /// These pods would come back.
+    Pods(&'p [&'p Value]),
 }
 
 /// Fails unless a gate is open. It gets the objects as the run expects them.
@@ -49,6 +53,7 @@ pub struct Executor<'e, 's, 'h> {
     session: &'e Session<'e>,
     store: &'e mut Store<'s>,
     history: &'e mut History<'h>,
+    approval: &'e RefCell<Approval<'s>>,
     expected: Snapshot,
     guard: &'e mut Guard<'e>,
     /// The workloads that have been deleted without their pods, and are still to be applied.
@@ -61,10 +66,11 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         session: &'e Session<'e>,
         store: &'e mut Store<'s>,
         history: &'e mut History<'h>,
+        approval: &'e RefCell<Approval<'s>>,
         expected: Snapshot,
         guard: &'e mut Guard<'e>,
     ) -> Executor<'e, 's, 'h> {
-        Executor { session, store, history, expected, guard, orphaned: Vec::new() }
+        Executor { session, store, history, approval, expected, guard, orphaned: Vec::new() }
     }
 
     pub fn run(&mut self, decision: &Decision) -> Result<()> {
@@ -159,20 +165,26 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::Create(objects) => self.session.writer().create(&Vec::from_iter(objects))?,
             Step::Recreate(set) => self.recreate(set)?,
             Step::Apply(objects) => self.apply(objects, mode, Gate::Restarts)?,
-            Step::ReplacePods(set, check) => pods::replace(waiter, set, check.as_ref(), &mut |pod| {
-                if let Some(BeforePod::Job(job)) = check.as_ref().filter(|_| Pod(pod).reports_ready()) {
-                    self.execute(job, decision, waiter)?;
-                }
-                self.pass(Gate::Pod(pod))
-            })?,
-            Step::Restart(pods) => pods::restart(waiter, pods, &mut |pod| self.pass(Gate::Pod(pod)))?,
+            Step::Hold(patches) => {
+                patches.iter().try_for_each(|(set, patch)| self.session.writer().merge(set, patch))?
+            }
+            Step::Roll { targets, job } => Rolling::new(waiter, self.approval, &decision.checks, targets)
+                .run(&mut RollGates { executor: self, job: job.as_deref(), decision, waiter })?,
+            Step::Release(sets) => {
+                self.apply(sets, mode, Gate::Objects)?;
+                // The patch of the hold still owns its annotation.
+                let patch = json!({ "metadata": { "annotations": { hold::ANNOTATION: null } } });
+                sets.iter().try_for_each(|set| mark(self.session, &ObjectRef::of(set), &patch))?;
+            }
             Step::AnnounceStop(pods) => pods::announce_stop(self.session, pods)?,
-            Step::Wait(names, needs_all) => waiter.for_rollouts(names, self.seen_jobs(), *needs_all, &mut |job| {
-                let Some(manifest) = decision.applied(job) else { return Ok(None) };
-                self.pass(Gate::Objects)?;
-                self.start_job(job, std::slice::from_ref(manifest), mode, waiter)
-                    .map(|()| self.expected.find(job).cloned())
-            })?,
+            Step::Wait { names, needs_all_pods } => {
+                waiter.for_rollouts(names, self.seen_jobs(), *needs_all_pods, &mut |job| {
+                    let Some(manifest) = decision.applied(job) else { return Ok(None) };
+                    self.pass(Gate::Objects)?;
+                    self.start_job(job, std::slice::from_ref(manifest), mode, waiter)
+                        .map(|()| self.expected.find(job).cloned())
+                })?
+            }
             Step::WaitUntilGone(pods) => waiter.until_gone(pods)?,
             // Its gate is all that it does.
             Step::Verify => {}
@@ -314,6 +326,24 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
     }
 }
 
+struct RollGates<'g, 'w, 'e, 's, 'h> {
+    executor: &'g mut Executor<'e, 's, 'h>,
+    job: Option<&'g Step>,
+    decision: &'g Decision,
+    waiter: &'g Waiter<'w>,
+}
+
+impl roll::Gates for RollGates<'_, '_, '_, '_, '_> {
+    fn run_job(&mut self) -> Result<bool> {
+        let Some(job) = self.job else { return Ok(false) };
+        self.executor.execute(job, self.decision, self.waiter).map(|()| true)
+    }
+
+    fn pass(&mut self, pods: &[&Value]) -> Result<()> {
+        self.executor.pass(Gate::Pods(pods))
+    }
+}
+
 /// True if a live Job needs no apply. The server would refuse one if admission now rewrote the immutable template otherwise.
 fn is_same_job(live: &Value, manifest: &Value) -> bool {
     runs_on_change(manifest) && !is_deleted(live) && contains(&live["metadata"], &manifest["metadata"])
@@ -353,12 +383,13 @@ fn still_there(session: &Session, seen: &[Value]) -> Result<Vec<Value>> {
 /// `None` for a step that only reads, writes the record, or passes a gate for each object.
 fn gate(step: &Step) -> Option<Gate<'static>> {
     match step {
-        Step::Apply(_) | Step::Recreate(_) | Step::Remove(_, Cascade::Orphan) => Some(Gate::Restarts),
+        Step::Hold(_) | Step::Apply(_) | Step::Recreate(_) | Step::Remove(_, Cascade::Orphan) => Some(Gate::Restarts),
         Step::RunJob(..)
         | Step::PatchPvcs(..)
         | Step::Remove(..)
         | Step::Prune(_)
         | Step::AnnounceStop(_)
+        | Step::Release(_)
         | Step::Verify => Some(Gate::Objects),
         Step::RunAside(..) | Step::Create(_) => Some(Gate::Lock),
         Step::Say(_)
@@ -369,9 +400,8 @@ fn gate(step: &Step) -> Option<Gate<'static>> {
         | Step::Rehearse { .. }
         | Step::HandOver { .. }
         | Step::MarkPvcs(_)
-        | Step::ReplacePods(..)
-        | Step::Restart(_)
-        | Step::Wait(..)
+        | Step::Roll { .. }
+        | Step::Wait { .. }
         | Step::WaitUntilGone(_) => None,
     }
 }
@@ -382,17 +412,18 @@ fn state_during(step: &Step) -> Option<String> {
         Step::RunJob(job, _) | Step::RunAside(job, _) => {
             Some(format!("{job} goes on in the cluster, but no later step will start"))
         }
-        Step::Wait(names, _) => {
+        Step::Wait { names, .. } => {
             Some(format!("Kubernetes goes on with {}, but no later step will start", shortened(names)))
         }
         Step::Remove(names, Cascade::Background) => Some(format!("Kubernetes goes on deleting {}", shortened(names))),
-        Step::ReplacePods(set, _) => {
-            Some(format!("some pods of {set} have not been replaced yet, and Kubernetes will not replace them"))
+        Step::Roll { targets, .. } if !targets.sets().is_empty() => {
+            Some(format!("the roll of {} is held, so no further pod stops", shortened(targets.sets())))
         }
         Step::PatchPvcs(..) => Some("Kubernetes continues to expand the PVCs".to_owned()),
-        Step::Apply(_) | Step::Create(_) | Step::Recreate(_) => {
-            Some("Kubernetes rolls out the objects that have been applied so far".to_owned())
-        }
+        Step::Apply(_) | Step::Create(_) | Step::Recreate(_) => Some(
+            "Kubernetes rolls out the objects that have been applied so far, but restarts no broker or controller"
+                .to_owned(),
+        ),
         _ => None,
     }
 }

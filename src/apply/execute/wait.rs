@@ -27,7 +27,7 @@ use crate::observe::{reason, warnings};
 pub const PAUSE: Duration = Duration::from_secs(2);
 /// The time without progress after which a wait first asks why. It doubles up to [`RAREST`].
 const EXPLAIN: Duration = Duration::from_secs(30);
-const RAREST: Duration = Duration::from_secs(120);
+pub const RAREST: Duration = Duration::from_secs(120);
 /// The longest time between two reads of a Job's log.
 pub const FOLLOW: Duration = Duration::from_secs(30);
 /// After this many restarts of a container, the user hears how to go back.
@@ -162,6 +162,8 @@ impl Waiter<'_> {
         let (mut open, mut headway) = (names.to_vec(), Headway::default());
         let jobs = names.iter().filter(|name| name.is_job()).count() as u64;
         let mut advanced: BTreeSet<ObjectRef> = BTreeSet::new();
+        // Nobody has watched a Job whose deadline has passed during a roll.
+        let mut is_first_look = true;
         self.until(Some(&watched), |turn| {
             let mut live = by_name(cluster.get_with_results(&open)?);
             let last_state = |name: &ObjectRef| match live.remove(name) {
@@ -171,13 +173,14 @@ impl Waiter<'_> {
             let mut found = open.iter().map(last_state).collect::<Result<Vec<Value>>>()?;
             for job in found.iter_mut().filter(|object| Job(object).has_passed_deadline()) {
                 let name = ObjectRef::of(job);
-                if advanced.remove(&name)
+                if (advanced.remove(&name) || is_first_look)
                     && let Some(successor) = start_again(&name)?
                 {
                     console.say(format!("  {} still worked at its deadline, so it runs again", short(&name)));
                     *job = successor;
                 }
             }
+            is_first_look = false;
             seen_jobs = by_name(found.iter().filter(|object| object["kind"] == "Job").cloned());
             let all: Vec<(ObjectRef, &Value, Rollout)> =
                 found.iter().map(|object| (ObjectRef::of(object), object, rollout::of(object, needs_all))).collect();
@@ -210,10 +213,7 @@ impl Waiter<'_> {
                         return Err(self.refusal(name, &why));
                     }
                     reasons.insert(name.clone(), (rollout.done, why));
-                    let keeps_crashing = object["kind"] != "Job" && pods_of(object, &pods).into_iter().any(has_crashed);
-                    if keeps_crashing && let Some(way) = self.way_back.take() {
-                        console.say(format!("  {name} keeps crashing; to go back, {way}"));
-                    }
+                    self.note_crashes(object, &pods);
                 }
             }
             for (name, object, rollout) in &all {
@@ -257,7 +257,14 @@ impl Waiter<'_> {
         })
     }
 
-    fn refusal(&self, name: &ObjectRef, reason: &str) -> Error {
+    pub fn note_crashes(&self, object: &Value, pods: &[Value]) {
+        let keeps_crashing = object["kind"] != "Job" && pods_of(object, pods).into_iter().any(has_crashed);
+        if keeps_crashing && let Some(way) = self.way_back.take() {
+            self.session.console.say(format!("  {} keeps crashing; to go back, {way}", ObjectRef::of(object)));
+        }
+    }
+
+    pub fn refusal(&self, name: &ObjectRef, reason: &str) -> Error {
         let way_back = if self.session.options.is_runner { "revert the commit" } else { "apply the earlier values" };
         Error::Stopped(format!(
             "the pods of {name} are not admitted: {reason}; adapt the values to that rule, or {way_back}"

@@ -19,6 +19,7 @@ use serde_json::Value;
 use super::Connection;
 use crate::apply::Result;
 use crate::cluster::{DryRun, ErrorKind, try_at_once};
+use crate::observe::roll::hold;
 use crate::plan::{RECREATED_FIELDS, of_id, overlay};
 
 /// The questions of one run, and their answers.
@@ -58,7 +59,12 @@ impl DryRuns {
             outcomes.iter_mut().filter(|outcome| outcome.status == Status::Changed && !changes_large_file(outcome))
         {
             let (Some(old), Some(new)) = (&outcome.old, &outcome.new) else { continue };
-            let Some(patch) = overlay(&old.written, &merged(&old.written, &new.written)) else { continue };
+            let Some(mut patch) = overlay(&old.written, &merged(&old.written, &new.written)) else { continue };
+            // Another strategy ends the hold of a roll, which the snapshot does not show.
+            if patch["spec"].get("updateStrategy").is_some() {
+                patch["spec"]["updateStrategy"]["type"] = new.stored["spec"]["updateStrategy"]["type"].clone();
+                patch["metadata"]["annotations"][hold::ANNOTATION] = Value::Null;
+            }
             let key = key(&old.written, &patch);
             match ledger.answers.get(&key) {
                 Some(answer) => answer.correct(outcome, &patch, minor),
@@ -178,7 +184,7 @@ impl Connection<'_> {
     pub(super) fn stored_by(&self, request: &DryRun) -> Result<Option<Value>> {
         match self.kubectl.dry_run(&self.namespace, request) {
             Err(error) if matches!(error.kind, ErrorKind::Unavailable | ErrorKind::NoKubectl) => Err(error.into()),
-            answer => Ok(answer.ok()),
+            answer => Ok(answer.ok().map(|stored| hold::lifted(&stored))),
         }
     }
 }

@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Value;
-
 use super::trials::{Policies, Trial};
 use super::{Connection, unless_forbidden};
 use crate::apply::Result;
@@ -12,7 +10,7 @@ use crate::apply::decide::Checks;
 use crate::cluster::{ObjectRef, Outline};
 use crate::manifest::json::text;
 use crate::observe::rollout::Rollout;
-use crate::observe::{self, Fact, MetadataLevel, Partitions, Spoken};
+use crate::observe::{self, MetadataLevel, Sight, Spoken};
 
 /// The answers to [`Checks`]. What they have not asked for is `None` or empty.
 #[derive(Default)]
@@ -22,11 +20,10 @@ pub struct Facts {
     pub cluster: Option<String>,
     /// The required objects that exist, by kind. A kind that the user may not read is missing.
     pub outlines: BTreeMap<&'static str, Vec<Outline>>,
-    /// The PVCs of the pods that stop. `None` if the user may not read them.
-    pub claims: Option<Vec<Value>>,
     pub metadata_level: Option<MetadataLevel>,
     pub spoken: Option<Vec<Spoken>>,
-    pub partitions: Option<Fact<Partitions>>,
+    /// The pods that stop, and those around them.
+    pub sight: Option<Sight>,
     pub policies: Option<Policies>,
     /// In the order of [`Checks::pod_sets`].
     pub trials: Vec<Vec<Option<Trial>>>,
@@ -60,16 +57,15 @@ impl Connection<'_> {
             let found = unless_forbidden(self.outlines(kind, &Vec::from_iter(names), console))?;
             facts.outlines.extend(found.map(|found| (kind, found)));
         }
-        let claims = checks.stopping.iter().flat_map(|pod| &pod.claims).map(|claim| ObjectRef::pvc(claim));
-        facts.claims = unless_forbidden(kubectl.get(namespace, &Vec::from_iter(claims)))?;
         if checks.pod_sets.iter().flatten().any(|set| set.starts_pods) {
             facts.policies = Some(self.policies()?);
             facts.trials = checks.pod_sets.iter().map(|sets| self.trials(sets)).collect::<Result<_>>()?;
         }
-        let needs_partitions = checks.needs_partitions();
-        if needs_partitions || !checks.downgrades.is_empty() || !checks.lowerings.is_empty() {
+        if let Some(depth) = checks.depth() {
+            facts.sight = Some(Sight::read(*kubectl, namespace, &self.platform, &checks.workloads, depth)?);
+        }
+        if !checks.downgrades.is_empty() || !checks.lowerings.is_empty() {
             let pods = self.list(&self.query(&["pod"]))?;
-            facts.partitions = needs_partitions.then(|| observe::partitions(*kubectl, namespace, &pods));
             facts.spoken = checks.lowerings.first().map(|_| observe::spoken(*kubectl, namespace, &pods));
             facts.metadata_level =
                 checks.downgrades.first().map(|_| observe::metadata_level(*kubectl, namespace, &pods));

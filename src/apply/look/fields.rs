@@ -19,6 +19,7 @@ use super::field_sets;
 use crate::cluster::ApplyMode;
 use crate::manifest::{is_mark, is_workload};
 use crate::model::resolved::PLATFORM_LABEL;
+use crate::observe::roll::hold;
 
 /// The annotation that a client-side apply leaves.
 pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
@@ -59,6 +60,18 @@ pub fn has_manifest(live: &Value, manifest: &Value, mode: &ApplyMode) -> bool {
 
 fn last_applied(live: &Value) -> Option<Value> {
     live["metadata"]["annotations"][LAST_APPLIED].as_str()?.parse().ok()
+}
+
+/// Makes a live object what it would be without the hold of a roll. Returns false if it has no trace of one.
+pub fn lift_hold(live: &mut Value) -> bool {
+    let was_held = hold::lift(live);
+    if was_held
+        && let Some(mut manifest) = last_applied(live)
+        && hold::lift(&mut manifest)
+    {
+        live["metadata"]["annotations"][LAST_APPLIED] = manifest.to_string().into();
+    }
+    was_held
 }
 
 /// kubectl adds the namespace to what it records.

@@ -8,12 +8,14 @@ use serde_json::Value;
 
 use super::Connection;
 use super::dry_runs::DryRuns;
+use super::fields::lift_hold;
 use super::inventory::{carried, is_workload, label, values_of};
 use crate::cluster::{ObjectRef, Outline};
 use crate::manifest::json::text;
 use crate::manifest::{Object, is_runner};
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::Observation;
+use crate::roller::Platform;
 
 #[derive(Clone)]
 pub struct Snapshot {
@@ -24,6 +26,8 @@ pub struct Snapshot {
     pub objects: Vec<Value>,
     pub pods: Vec<Value>,
     pub claims: Vec<Value>,
+    /// The StatefulSets on which a roll has left its hold. `objects` has them without it, because a hold is no difference.
+    pub held: BTreeSet<ObjectRef>,
     /// The kinds that the user may not list.
     pub forbidden: BTreeSet<String>,
     /// See [`super::Needs::health`].
@@ -34,6 +38,8 @@ pub struct Snapshot {
     pub bookkeeping: Vec<Value>,
     /// All HPAs of the namespace. `None` if they have not been read.
     pub autoscalers: Option<Vec<Value>>,
+    /// What the roller would see. It is read only before the runner leaves a restart of nodes to the GitOps tool.
+    pub nodes: Option<Arc<Platform>>,
     pub dry_runs: Arc<DryRuns>,
 }
 
@@ -52,14 +58,19 @@ impl Snapshot {
             health,
             secrets,
             bookkeeping,
+            held: BTreeSet::new(),
             autoscalers: None,
+            nodes: None,
             dry_runs: connection.dry_runs.clone(),
         }
     }
 
     pub(super) fn add(&mut self, objects: Vec<Value>, wanted: &[Object]) {
         let wanted: BTreeSet<ObjectRef> = values_of(wanted).map(ObjectRef::of).collect();
-        for object in objects {
+        for mut object in objects {
+            if lift_hold(&mut object) {
+                self.held.insert(ObjectRef::of(&object));
+            }
             match text(&object, "/kind") {
                 _ if wanted.contains(&ObjectRef::of(&object)) => self.objects.push(object),
                 "Pod" => self.pods.push(object),
@@ -89,7 +100,10 @@ impl Snapshot {
     }
 
     /// Follows a write of the run itself.
-    pub fn replace(&mut self, stored: Vec<Value>) {
+    pub fn replace(&mut self, mut stored: Vec<Value>) {
+        for object in &mut stored {
+            lift_hold(object);
+        }
         self.take(&Vec::from_iter(stored.iter().map(ObjectRef::of)));
         self.objects.extend(stored);
     }

@@ -185,6 +185,10 @@ impl Kubectl for Proxy {
         self.call(by_api, |process| process.delete_seen(namespace, seen, cascade))
     }
 
+    fn delete_within(&self, namespace: &str, pod: &Value, grace: Duration) -> Result<()> {
+        self.process.delete_within(namespace, pod, grace)
+    }
+
     fn evict(&self, namespace: &str, pod: &Value) -> Result<bool> {
         self.call(|api| api.evict(namespace, pod), |process| process.evict(namespace, pod))
     }

@@ -16,6 +16,7 @@ use crate::observe::read::surroundings::{ACCOUNT, BUDGET, LIMIT_RANGE, QUOTA, SE
 use crate::observe::roll::covering;
 use crate::observe::{Fact, Observation, pod, roll};
 use crate::overview::{PULL_KEY, Requirement};
+use crate::roller::Danger;
 
 pub fn judge(observation: &Observation, around: &Surroundings, findings: &mut Findings) {
     claims(observation, around, findings);
@@ -143,7 +144,7 @@ fn references(observation: &Observation, around: &Surroundings, findings: &mut F
 }
 
 /// A new pod takes what the old one has freed. So it fits unless the namespace is above its quota already.
-fn quotas(observation: &Observation, around: &Surroundings, findings: &mut Findings) {
+pub fn quotas(observation: &Observation, around: &Surroundings, findings: &mut Findings) {
     let Some(quotas) = findings.wanted("ResourceQuotas", around.of_kind(QUOTA)) else { return };
     let refusal = |subject: &str, cause: &str| {
         Problem::new(Kind::Quota, subject, "a pod that stops cannot be replaced")
@@ -158,13 +159,17 @@ fn quotas(observation: &Observation, around: &Surroundings, findings: &mut Findi
         let of_pods = "pods count/pods cpu memory requests.cpu requests.memory limits.cpu limits.memory".split(' ');
         for name in of_pods.filter(|name| parsed("hard", name).is_some_and(|hard| parsed("used", name) > Some(hard))) {
             let cause = format!("{name}: {} are used, and {} allowed", amount("used", name), amount("hard", name));
-            findings.problem(refusal(&format!("ResourceQuota {}", pod::name(quota)), &cause));
+            findings.danger(
+                Danger::Quota,
+                observation.workloads(),
+                refusal(&format!("ResourceQuota {}", pod::name(quota)), &cause),
+            );
         }
     }
     let Some(ranges) = around.of_kind(LIMIT_RANGE).known() else { return };
     for workload in observation.workloads() {
         if let Some(cause) = quota_refusal(quotas.iter().chain(ranges), workload) {
-            findings.problem(refusal(pod::name(workload), &cause));
+            findings.danger(Danger::Quota, [workload], refusal(pod::name(workload), &cause));
         }
     }
 }

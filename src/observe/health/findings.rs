@@ -1,10 +1,12 @@
 //! Problems, warnings, and what is not known.
 
 use serde::Serialize;
+use serde_json::Value;
 
 use super::{Kind, Layer, listed};
 use crate::observe::read::REFUSAL;
-use crate::observe::{Fact, Observation, advice, cause};
+use crate::observe::{Fact, Observation, advice, cause, pod};
+use crate::roller::{Danger, Hazard};
 
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -16,6 +18,9 @@ pub struct Findings {
     pub unknown: Vec<Gap>,
     /// Checks that older Roles or platforms do not allow, or that cpgen never makes. They do not change the verdict.
     pub not_checked: Vec<Gap>,
+    /// The workloads whose next pods would not serve, each with the reason.
+    #[serde(skip)]
+    pub endangered: Vec<(String, Hazard)>,
     /// The layer of the problems that are added next.
     #[serde(skip)]
     layer: Layer,
@@ -119,6 +124,18 @@ impl Findings {
 
     pub(super) fn problem(&mut self, problem: Problem) {
         merge(&mut self.problems, Problem { layer: self.layer, ..problem });
+    }
+
+    /// Adds a problem for which no command stops a pod of these workloads.
+    pub(super) fn danger<'w>(
+        &mut self,
+        danger: Danger,
+        workloads: impl IntoIterator<Item = &'w Value>,
+        problem: Problem,
+    ) {
+        let hazard = Hazard { danger, text: problem.headline(), advice: format!("{}. {}", problem.cause, problem.fix) };
+        self.endangered.extend(workloads.into_iter().map(|workload| (pod::name(workload).to_owned(), hazard.clone())));
+        self.problem(problem);
     }
 
     pub(super) fn warning(&mut self, warning: Problem) {

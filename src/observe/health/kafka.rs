@@ -14,8 +14,11 @@ use crate::observe::{Fact, Observation, pod};
 
 pub(crate) const LOG_SIZE: &str = "kafka_log_log_size";
 pub(super) const OFFLINE_DISKS: &str = "kafka_log_logmanager_offlinelogdirectorycount";
-const STATE: &str = "kafka_server_kafkaserver_brokerstate";
-const LEADERS: &str = "kafka_server_replicamanager_leadercount";
+pub(crate) const STATE: &str = "kafka_server_kafkaserver_brokerstate";
+/// Values of [`STATE`].
+pub(crate) const RECOVERY: u64 = 2;
+pub(crate) const RUNNING: u64 = 3;
+pub(crate) const LEADERS: &str = "kafka_server_replicamanager_leadercount";
 const LATE_TRANSACTIONS: &str = "kafka_server_replicamanager_partitionswithlatetransactionscount";
 const CORDON: &str = "cordoned.log.dirs";
 
@@ -172,7 +175,7 @@ fn hanging_transactions(observation: &Observation, broker: &Value, partitions: u
 fn broker(observation: &Observation, pod: &Value, findings: &mut Findings) -> Broker {
     let (name, reading) = (pod::name(pod), observation.reading(pod));
     let count = |series| reading?.count(series);
-    if let Some(state) = count(STATE).filter(|state| *state != 3 && pod::is_ready(pod)) {
+    if let Some(state) = count(STATE).filter(|state| *state != RUNNING && pod::is_ready(pod)) {
         let problem = Problem::new(Kind::BrokerState, name, "Ready, but does not serve clients");
         let logs = super::workloads::logs(observation, pod, pod::component(pod), false);
         findings.problem(problem.cause(&format!("its state is {state}, not 3 (running)")).next(logs));

@@ -86,6 +86,7 @@ pub enum Kind {
     MirrorStalled,
     MirrorBehind,
     UnfinishedPlan,
+    HeldRoll,
 }
 
 /// A problem can cause those of a later layer, and not the other way round.

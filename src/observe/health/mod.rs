@@ -14,6 +14,7 @@ mod kind;
 pub(super) mod network;
 pub mod quorum;
 mod racks;
+mod rolls;
 pub mod runner;
 mod services;
 pub mod storage;
@@ -26,6 +27,7 @@ use serde::Serialize;
 
 use super::owner::{self, Owner};
 use super::{Fact, Observation, record};
+use crate::roller::Hazard;
 pub(super) use declared::lacking;
 pub use findings::{Findings, Gap, Problem};
 pub use kind::{Kind, Layer};
@@ -75,14 +77,13 @@ pub struct Health {
 }
 
 impl Health {
-    /// True if a restart can make things worse. It checks by itself which objects its pods need, but not the quotas.
-    /// State that a topic has lost is only in the memory of the running pods.
-    pub fn forbids_restart(&self) -> bool {
+    /// True if the user has to see the problems before `cpgen restart`. The roller judges the objects that pods need, and what is
+    /// unknown. State that a topic has lost is only in the memory of the running pods.
+    pub fn advises_against_restart(&self) -> bool {
         let is_harmless = |problem: &Problem| {
-            problem.layer.is_outside_pods()
-                && !matches!(problem.kind, Kind::Quota | Kind::StateMissing | Kind::StateExpires)
+            problem.layer.is_outside_pods() && !matches!(problem.kind, Kind::StateMissing | Kind::StateExpires)
         };
-        !self.findings.unknown.is_empty() || !self.findings.problems.iter().all(is_harmless)
+        !self.findings.problems.iter().all(is_harmless)
     }
 
     /// Returns the verdict and the first problems, one a line. The text may have control characters from the cluster.
@@ -118,6 +119,16 @@ pub fn listed(names: &[String]) -> String {
     }
 }
 
+/// Returns [`Findings::endangered`] without a whole diagnosis.
+pub(super) fn endangered(observation: &Observation) -> Vec<(String, Hazard)> {
+    let mut findings = Findings::default();
+    if let Some(around) = &observation.surroundings {
+        comeback::quotas(observation, around, &mut findings);
+        tls::judge(observation, around, &mut findings);
+    }
+    findings.endangered
+}
+
 pub fn diagnose(observation: &Observation) -> Health {
     let mut findings = Findings::default();
     for (kind, reason) in &observation.unread {
@@ -134,6 +145,7 @@ pub fn diagnose(observation: &Observation) -> Health {
     let queries = clients::queries(observation, &mut findings);
     let mirrors = clients::mirrors(observation, &mut findings);
     let (stage, lock) = progress(observation, &mut findings);
+    rolls::held(observation, &mut findings);
     runner::explain(observation, &mut findings);
     let has_running_job = jobs.known().is_none_or(|jobs| !jobs.running.is_empty());
     if let Some(around) = &observation.surroundings {

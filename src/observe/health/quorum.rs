@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::{Findings, Kind, Problem, listed};
 use crate::observe::limits::CONTROLLER_LAG_SECONDS;
-use crate::observe::metrics::{IS_ACTIVE, IS_ZOOKEEPER_LEADER, RAFT_OFFSET, ZOOKEEPER_OFFSET};
+use crate::observe::metrics::{APPLY_LAG, IS_ACTIVE, IS_ZOOKEEPER_LEADER, RAFT_OFFSET, ZOOKEEPER_OFFSET};
 use crate::observe::read::POD;
 use crate::observe::rollout::pods_of;
 use crate::observe::{Fact, Observation, pod};
@@ -64,9 +64,7 @@ pub fn of_controllers(observation: &Observation, findings: &mut Findings) -> Opt
         return Some(elect(observation, &brokers, 0, findings));
     }
     for pod in observation.servers().filter(|pod| pod::is_controller(pod) && is_led_by_kraft) {
-        let lag = observation
-            .reading(pod)
-            .and_then(|reading| reading.count("kafka_controller_kafkacontroller_lastappliedrecordlagms"));
+        let lag = observation.reading(pod).and_then(|reading| reading.count(APPLY_LAG));
         if let Some(lag) =
             lag.filter(|lag| *lag > CONTROLLER_LAG_SECONDS * 1000 && pod::is_ready(pod) && !is_active(pod))
         {

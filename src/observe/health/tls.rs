@@ -11,8 +11,9 @@ use crate::manifest::json::text;
 use crate::observe::certificate::Certificate;
 use crate::observe::read::surroundings::{INGRESS, SERVICE, Surroundings};
 use crate::observe::{Fact, Interior, Observation, pod};
+use crate::roller::Danger;
 
-const ISSUE: &str = "Issue it again with the names of `cpgen show requirements`. Restart no pod before that.";
+const ISSUE: &str = "Issue it again with the names of `cpgen show requirements`.";
 
 pub fn judge(observation: &Observation, around: &Surroundings, findings: &mut Findings) {
     let interiors = || observation.interiors.iter().filter_map(|(pod, interior)| Some((pod, Fact::known(interior)?)));
@@ -32,7 +33,13 @@ pub fn judge(observation: &Observation, around: &Surroundings, findings: &mut Fi
             };
             let finding = Problem::new(Kind::CertificateNames, &key, format!("the certificate lacks the name {host}"))
                 .cause(&format!("{effect}; it is for {}", listed(&leaf.names)));
-            findings.add(is_broken || is_kept, finding.fix(ISSUE).next(describe(observation, &key)));
+            let finding = finding.next(describe(observation, &key));
+            if is_broken || is_kept {
+                let fix = format!("{ISSUE} Restart no pod before that.");
+                findings.danger(Danger::Certificate, mounting(observation, &key), finding.fix(&fix));
+            } else {
+                findings.warning(finding.fix(ISSUE));
+            }
             reported.push(key);
         }
     }
@@ -45,7 +52,8 @@ pub fn judge(observation: &Observation, around: &Surroundings, findings: &mut Fi
             let problem =
                 Problem::new(Kind::CertificateRefused, &key, "pods keep their old certificate until they restart");
             let fix = "Correct the Secret, or put its old content back. Restart no pod before that.";
-            findings.problem(problem.cause(reason).fix(fix).next(describe(observation, &key)));
+            let problem = problem.cause(reason).fix(fix).next(describe(observation, &key));
+            findings.danger(Danger::Certificate, mounting(observation, &key), problem);
         }
     }
     untrusted(observation, &contents, findings);
@@ -70,6 +78,11 @@ fn untrusted(observation: &Observation, contents: &BTreeMap<&String, &Vec<Certif
             findings.problem(problem.next(describe(observation, key)));
         }
     }
+}
+
+/// Iterates over the workloads whose next pods mount a certificate.
+fn mounting<'o>(observation: &'o Observation, key: &str) -> impl Iterator<Item = &'o Value> {
+    observation.workloads().filter(move |workload| pod::certificates(template(workload)).contains_key(key))
 }
 
 fn describe(observation: &Observation, key: &str) -> String {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Findings, Kind, Layer, Problem};
+use super::{Findings, Kind, Layer, Problem, rolls};
 use crate::manifest::json::text;
 use crate::observe::cause::{self, Trouble};
 use crate::observe::live::{Job, Pod, Workload};
@@ -44,16 +44,16 @@ pub fn components(observation: &Observation, findings: &mut Findings) -> Vec<Com
                 note_restart(observation, pod, findings.of(Layer::Clients));
                 continue;
             }
-            true => Problem::new(Kind::NoAnswer, pod::name(pod), "Ready, but does not answer")
-                .cause("its process is frozen or overloaded, or its node is cut off")
-                .fix("Look at its node and its log. Restart it only if the other pods are in sync.")
-                .next(describe(observation, pod)),
+            true => rolls::silent(observation, pod, "Ready, but does not answer"),
+            false if rolls::hangs_in_stop(observation, pod) => {
+                rolls::silent(observation, pod, "stops, but does not answer")
+            }
             false => of_pod(observation, pod),
         };
         findings.of(layer(pod, problem.kind)).problem(problem);
     }
     let component = |workload: &Value| {
-        let (name, progress) = (pod::name(workload), rollout::of(workload, false));
+        let (name, progress) = (pod::name(workload), rollout::of(&roll::hold::lifted(workload), false));
         let pods: Vec<&Value> =
             pods_of(workload, &observation.pods).into_iter().filter(|pod| pod::is_server(pod)).collect();
         let sees_pods = !observation.unread.contains_key(POD);
@@ -119,7 +119,11 @@ fn of_pod(observation: &Observation, pod: &Value) -> Problem {
             "has stopped, but is not replaced",
             "Let the controller that has set the finalizer remove it.",
         ),
-        Trouble::Stops => (Kind::Stopping, "stops", "Do not kill it. It stops by itself when that is safe."),
+        Trouble::Stops => (
+            Kind::Stopping,
+            "stops",
+            "Do not kill it. It stops by itself when Kafka can spare it, or when its hook gives up.",
+        ),
     };
     let next = match cause::log_source(pod) {
         Some(source) => logs(observation, pod, source.container, source.is_previous),

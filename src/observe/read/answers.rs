@@ -11,7 +11,11 @@ use crate::observe::{Dial, Fact, Interior, Observation, certificate, pod};
 
 /// The exit code of `timeout`.
 const TIMED_OUT: &str = "124";
-const LATE: &str = "it has not answered in time";
+/// The exit code of `get` in survey.sh for a server that has started without its agents.
+const WITHOUT_AGENT: &str = "90";
+pub const LATE: &str = "it has not answered in time";
+pub const CLOSED: &str = "its port for metrics is closed";
+pub const NO_AGENT: &str = "its image has no Jolokia";
 
 /// Adds what a pod has answered to its tasks. Each task without an answer leaves an unknown fact.
 pub fn add(observation: &mut Observation, pod: &Value, tasks: &[String], output: &Fact<String>) {
@@ -69,8 +73,9 @@ fn fact<T>(result: Result<T, String>) -> Fact<T> {
 fn result<'t>(exit_code: &str, output: &'t str) -> Result<&'t str, String> {
     match exit_code {
         "0" => Ok(output),
+        WITHOUT_AGENT => Err(NO_AGENT.to_owned()),
         TIMED_OUT => Err(LATE.to_owned()),
-        _ if output.contains("Connection refused") => Err("its port for metrics is closed".to_owned()),
+        _ if output.contains("Connection refused") => Err(CLOSED.to_owned()),
         _ => Err(output
             .lines()
             .last()
@@ -85,7 +90,7 @@ fn reading(function: &str, reply: &str) -> Result<Metrics, String> {
     let is_success = first_line.split(' ').nth(1) == Some("200");
     let metrics = match function {
         "zookeeper" => Some(Metrics::of_zookeeper(reply)).filter(|_| !reply.is_empty()),
-        "jolokia" | "partitions" => Metrics::of_jolokia(reply),
+        "jolokia" => Metrics::of_jolokia(reply),
         "connect" if is_success => Metrics::of_connect(reply),
         _ => is_success.then(|| Metrics::of_exporter(reply)),
     };

@@ -7,8 +7,10 @@
 mod answers;
 mod evidence;
 mod nodes;
+mod rolling;
 pub(super) mod surroundings;
 mod survey;
+pub(super) mod tools;
 pub(super) mod watcher;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,11 +29,13 @@ use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::live::Workload;
 use crate::passwords::scrub_messages;
 
+pub(super) use answers::{CLOSED, LATE, NO_AGENT};
 pub(crate) use evidence::{reason, warnings};
-pub(crate) use nodes::{MetadataLevel, Partitions, Spoken, ensemble_obstacle, metadata_level, partitions, spoken};
+pub(crate) use nodes::{MetadataLevel, Spoken, metadata_level, spoken};
+pub(crate) use rolling::Sight;
 
 pub const POD: &str = "pod";
-const CLAIM: &str = "persistentvolumeclaim";
+pub const CLAIM: &str = "persistentvolumeclaim";
 const KINDS: [&str; 5] = ["statefulset.apps", "deployment.apps", "job.batch", POD, CLAIM];
 const CONFIG_MAP: &str = "configmap";
 const LOCK: &str = "lease.coordination.k8s.io";
@@ -86,13 +90,7 @@ pub(crate) fn lacking(kubectl: &dyn Kubectl, namespace: &str, platform: &str) ->
 
 /// Returns an observation for each platform that has a workload or a pod.
 pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observation>> {
-    let list_around = |namespace: &str| {
-        let all = |kinds: &[&str]| Query::new(Some(namespace), kinds);
-        kubectl.list(&match scope.depth >= Depth::Clients {
-            true => all(&[&[CONFIG_MAP, LOCK][..], &surroundings::KINDS].concat()),
-            false => all(&[CONFIG_MAP, LOCK]).label(record::LABEL, scope.platform),
-        })
-    };
+    let list_around = |namespace: &str| list_around(kubectl, namespace, scope.platform, scope.depth);
     // If the namespace is known, that call begins at once.
     let early = LazyLock::new(|| scope.namespace.map(list_around));
     let observe_all = || {
@@ -109,6 +107,14 @@ pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observ
     both(observe_all, || LazyLock::force(&early)).0
 }
 
+fn list_around(kubectl: &dyn Kubectl, namespace: &str, platform: Option<&str>, depth: Depth) -> Result<Listing> {
+    let all = |kinds: &[&str]| Query::new(Some(namespace), kinds);
+    kubectl.list(&match depth >= Depth::Clients {
+        true => all(&[&[CONFIG_MAP, LOCK][..], &surroundings::KINDS].concat()),
+        false => all(&[CONFIG_MAP, LOCK]).label(record::LABEL, platform),
+    })
+}
+
 /// Sorts the listed objects into platforms.
 fn platforms(objects: Vec<Value>, unread: &BTreeMap<String, Error>) -> Result<Vec<Observation>> {
     let mut platforms: BTreeMap<(String, String), Observation> = BTreeMap::new();
@@ -120,14 +126,7 @@ fn platforms(objects: Vec<Value>, unread: &BTreeMap<String, Error>) -> Result<Ve
     if let Some(refusal) = unread.values().next().filter(|_| platforms.is_empty()) {
         return Err(refusal.clone());
     }
-    let named = |((namespace, platform), found)| Observation {
-        platform,
-        namespace,
-        time: OffsetDateTime::now_utc().unix_timestamp(),
-        unread: unread.iter().map(|(kind, error)| (kind.clone(), why(error))).collect(),
-        ..found
-    };
-    Ok(platforms.into_iter().map(named).collect())
+    Ok(platforms.into_iter().map(|((namespace, platform), found)| found.named(namespace, platform, unread)).collect())
 }
 
 /// Waits for the objects around a platform: its record and its lock, and from [`Depth::Clients`] on the surroundings.
@@ -159,6 +158,11 @@ fn completed<'a>(
 }
 
 impl Observation {
+    fn named(self, namespace: String, platform: String, unread: &BTreeMap<String, Error>) -> Observation {
+        let unread = unread.iter().map(|(kind, error)| (kind.clone(), why(error))).collect();
+        Observation { platform, namespace, time: OffsetDateTime::now_utc().unix_timestamp(), unread, ..self }
+    }
+
     fn add(&mut self, mut object: Value) {
         scrub_messages(&mut object);
         match text(&object, "/kind") {
@@ -183,7 +187,8 @@ fn of_kind<'l>(listing: &'l Result<Listing>, kind: &str) -> Fact<Vec<&'l Value>>
 fn add_unlabelled(kubectl: &dyn Kubectl, observation: &mut Observation) {
     let lacks_label = |set: &&Value| {
         let has_claims = items(&set["spec"], "volumeClaimTemplates").next().is_some();
-        let lacks_pods = (pods_of(set, &observation.pods).len() as u64) < Workload(set).existing_replicas();
+        let lacks_pods = (pods_of(set, &observation.pods).len() as u64)
+            < Workload(set).existing_replicas().max(Workload(set).wanted_replicas());
         set["spec"]["selector"]["matchLabels"][PLATFORM_LABEL].is_null() && (has_claims || lacks_pods)
     };
     let query = |set: &Value| {

@@ -18,29 +18,28 @@ talk() {
     done' - "$@"
 }
 
-# get 'HOST PORT' PATH...
+# get 'HOST PORT' PATH...: fails with 90 if this pod has asked itself in vain, and has started without Jolokia.
 get() {
-  local requests=("${@:2}")
+  local status requests=("${@:2}")
   requests=("${requests[@]/#/GET }")
   talk "${1% *}" "${1#* }" "${requests[@]/%/ HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n}"
+  status=$?
+  [[ $status != 1 || $1 != 127.* || ! -e /tmp/without-jolokia ]] || status=90
+  return "$status"
 }
 
 # jolokia 'ROLES HOST PORT': asks only for what `security.restrictJolokia` allows.
 jolokia() {
   local beans=('log:type=Log,name=Size' 'log:type=LogManager,name=OfflineLogDirectoryCount')
   beans+=('server:type=MetadataLoader,name=CurrentMetadataVersion')
-  [[ ${1%% *} != *b* ]] || beans+=('server:type=ReplicaManager' 'server:type=KafkaServer,name=BrokerState')
+  [[ ${1%% *} != *b* ]] ||
+    beans+=('server:type=ReplicaManager' 'server:type=KafkaServer,name=BrokerState' 'cluster:type=Partition,name=AtMinIsr')
   [[ ${1%% *} != *c* ]] ||
     beans+=('controller:type=KafkaController' 'log:type=Log,name=LogEndOffset,topic=__cluster_metadata')
+  beans=("${beans[@]/%/,*/Value}")
+  [[ ${1%% *} != *c* ]] || beans+=('server:type=raft-metrics,*/current-state')
   beans=("${beans[@]/#//jolokia/read/kafka.}")
-  get "${1#* }" "${beans[@]/%/,*/Value?ignoreErrors=true}"
-}
-
-# partitions 'HOST PORT': the partitions that a broker has, and those that it leads at their min ISR.
-partitions() {
-  local beans=('log:type=Log,name=Size' 'cluster:type=Partition,name=AtMinIsr' 'server:type=ReplicaManager,name=AtMinIsrPartitionCount')
-  beans=("${beans[@]/#//jolokia/read/kafka.}")
-  get "$1" "${beans[@]/%/,*/Value?ignoreErrors=true}"
+  get "${1#* }" "${beans[@]/%/?ignoreErrors=true}"
 }
 
 exporter() { get "$1" /metrics; }

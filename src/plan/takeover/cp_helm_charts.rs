@@ -36,7 +36,7 @@ const STAGE: &str = "take-over";
 const KEEP: &str = "keep what `cpgen import cp-helm-charts` writes, and change it when the takeover is complete";
 
 const REPLACE: &str = "The servers beside Kafka roll first. Then the pods of ZooKeeper and the brokers are replaced one at a time. A \
-                       server of ZooKeeper stops only while all others serve. Before each broker, a Job checks that all replicas are \
+                       server of ZooKeeper stops only if its quorum holds. Before each broker, a Job checks that all replicas are \
                        in sync, and that the new pods will get the security, retention and durability with which the brokers run.";
 
 pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Result<Written, Findings> {

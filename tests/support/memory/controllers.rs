@@ -154,6 +154,9 @@ impl World {
         let container = json!({ "name": "main", "ready": false, "restartCount": 5, "state": last, "lastState": last });
         let ready = json!({ "type": "Ready", "status": if crashes { "False" } else { "True" } });
         pod["status"] = json!({ "phase": "Running", "conditions": [ready], "containerStatuses": Vec::from_iter(crashes.then_some(container)) });
+        if self.pending.contains(&pod_name) {
+            pod["status"] = json!({ "phase": "Pending" });
+        }
         self.start_node(&mut pod, template);
         self.admission.mutated(pod)
     }
@@ -184,7 +187,11 @@ impl World {
             label(pod, REVISION) != revision && has_claims(pod) && set["spec"]["updateStrategy"]["type"] != "OnDelete"
         };
         let may_go = |pod: &Value| !is_ready(pod) || all.iter().all(|(_, pod)| is_ready(pod));
-        let next = all.iter().rev().find(|(ordinal, pod)| *ordinal >= count || is_old(pod) && may_go(pod));
+        let partition = set["spec"]["updateStrategy"]["rollingUpdate"]["partition"].as_u64().unwrap_or(0);
+        let next = all
+            .iter()
+            .rev()
+            .find(|(ordinal, pod)| *ordinal >= count || *ordinal >= partition && is_old(pod) && may_go(pod));
         if let Some((ordinal, _)) = next.filter(|_| missing.is_empty()) {
             self.objects.remove(&reference(*ordinal));
             self.versions += 1;

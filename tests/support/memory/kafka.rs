@@ -1,6 +1,6 @@
-//! Kafka's nodes, as far as a restart sees them. A new broker is Ready long before it has caught up.
+//! Kafka's nodes, as far as a restart sees them. A new broker is Ready before it has caught up.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
@@ -16,6 +16,8 @@ pub struct Kafka {
     pub leader: String,
     /// The pods that cpgen has deleted, in order.
     pub stopped: Vec<String>,
+    /// Those of them that have not been Ready since.
+    pub restarting: BTreeSet<String>,
     /// This broker never catches up after a restart.
     pub slow: Option<&'static str>,
     /// Topics with one partition: the name, the pods with a replica, and `min.insync.replicas`.
@@ -28,6 +30,16 @@ pub struct Kafka {
     pub started_with: &'static str,
     /// No command starts in this pod.
     pub closed: Option<&'static str>,
+    /// These pods are Ready until they are replaced, but answer nothing and are fenced.
+    pub hung: Vec<&'static str>,
+    /// These pods serve, and their Jolokia does not answer.
+    pub mute: Vec<&'static str>,
+    /// This broker serves although it is not Ready.
+    pub unready_in_sync: Option<&'static str>,
+    /// This broker says that it recovers its logs.
+    pub recovering: Option<&'static str>,
+    /// True from the restart of a broker until an election.
+    pub has_displaced_leaders: bool,
     /// What the watcher has found.
     pub found: Vec<Value>,
 }
@@ -41,17 +53,20 @@ pub enum SlowStart {
 
 const SLOW_BROKER: &str = "orders-kafka-2";
 
-impl Kafka {
-    /// Returns the MBeans of the partitions that a broker has. The first replica leads.
-    fn partitions(&self, pod: &str) -> Value {
-        let own = self.topics.iter().filter(|(_, replicas, _)| replicas.contains(&pod));
-        let beans = own.flat_map(|(topic, replicas, min_isr)| {
-            let is_at_min_isr = replicas[0] == pod && replicas.len() <= *min_isr;
-            [("log:type=Log,name=Size", 1), ("cluster:type=Partition,name=AtMinIsr", u8::from(is_at_min_isr))]
-                .map(|(bean, value)| (format!("kafka.{bean},topic={topic},partition=0"), json!({ "Value": value })))
-        });
-        beans.collect()
-    }
+/// A topic with one partition. The first replica that is in sync leads.
+struct Topic<'w> {
+    name: &'w str,
+    replicas: Vec<String>,
+    in_sync: Vec<String>,
+    min_isr: usize,
+}
+
+fn has_variable(pod: &Value, variable: &str) -> bool {
+    main_container(pod)["env"].to_string().contains(variable)
+}
+
+fn is_voter(pod: &Value) -> bool {
+    label(pod, "app.kubernetes.io/name") == "kraft" || is_broker(pod) && !has_variable(pod, "CPGEN_WAIT")
 }
 
 fn name(pod: &Value) -> &str {
@@ -66,7 +81,7 @@ fn is_broker(pod: &Value) -> bool {
 pub(super) fn newest_level(pod: &Value) -> Option<u64> {
     let levels = [("7.9", 21), ("8.2", 29), ("8.3", 30)];
     let is_node = is_broker(pod) || label(pod, "app.kubernetes.io/name") == "kraft";
-    let has_zookeeper = main_container(pod)["env"].to_string().contains("CPGEN_WAIT_ZOOKEEPER");
+    let has_zookeeper = has_variable(pod, "CPGEN_WAIT_ZOOKEEPER");
     let image = (is_node && !has_zookeeper).then(|| tag(text(main_container(pod), "/image")))?;
     levels.into_iter().find(|(version, _)| image.starts_with(version)).map(|(_, level)| level)
 }
@@ -86,37 +101,90 @@ impl World {
 
     pub(super) fn start_node(&mut self, pod: &mut Value, template: &Value) {
         let main = &template["spec"]["containers"][0];
-        let waits =
-            main["env"].as_array().into_iter().flatten().filter(|entry| text(entry, "/name").starts_with("CPGEN_WAIT"));
-        pod["spec"]["containers"] = json!([{ "name": main["name"], "image": main["image"], "ports": main["ports"], "resources": main["resources"], "env": Vec::from_iter(waits) }]);
-        let live =
-            template["spec"]["volumes"].as_array().into_iter().flatten().filter(|volume| volume["name"] == "live");
+        let waits = main["env"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter(|entry| text(entry, "/name").starts_with("CPGEN_WAIT") || entry["name"] == "CPGEN_FIRST_ID");
+        let is_disk = |mount: &&Value| text(mount, "/mountPath").starts_with("/var/lib/kafka/");
+        let disks = Vec::from_iter(main["volumeMounts"].as_array().into_iter().flatten().filter(is_disk));
+        pod["spec"]["containers"] = json!([{ "name": main["name"], "image": main["image"], "ports": main["ports"], "resources": main["resources"], "env": Vec::from_iter(waits), "volumeMounts": disks }]);
+        let live = template["spec"]["volumes"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter(|volume| volume["name"] == "live" || disks.iter().any(|disk| disk["name"] == volume["name"]));
         pod["spec"]["volumes"].as_array_mut().unwrap().extend(live.cloned());
         let Some(kafka) = self.kafka.as_mut().filter(|_| is_ready(pod)) else { return };
         pod["status"]["podIP"] = "10.0.0.1".into();
         pod["status"]["containerStatuses"] =
             json!([{ "name": main["name"], "ready": true, "state": { "running": {} } }]);
-        if is_broker(pod) && kafka.stopped.last().is_some_and(|last| last == name(pod)) {
-            kafka.behind.insert(name(pod).to_owned(), 12);
+        if is_broker(pod) && kafka.restarting.remove(name(pod)) {
+            kafka.behind.insert(name(pod).to_owned(), 3);
         }
         if name(pod) == SLOW_BROKER && self.slow_steps(&[SlowStart::Loading, SlowStart::CatchingUp]).is_some() {
             pod["status"]["conditions"][0]["status"] = "False".into();
         }
     }
 
+    /// Iterates over the pods that are Ready, and do not hang.
+    fn serving(&self) -> impl Iterator<Item = &Value> {
+        let hangs = |pod: &Value| self.kafka.as_ref().is_some_and(|kafka| kafka.hung.contains(&name(pod)));
+        let unready = self.kafka.as_ref().and_then(|kafka| kafka.unready_in_sync);
+        self.of_kind("Pod").filter(move |pod| is_ready(pod) && !hangs(pod) || unready == Some(name(pod)))
+    }
+
+    /// Returns the names that the pods of these StatefulSets have.
+    fn places(&self, is_wanted: impl Fn(&Value) -> bool) -> Vec<String> {
+        let sets = self.of_kind("StatefulSet").filter(|set| is_wanted(set));
+        let count = |set: &Value| set["spec"]["replicas"].as_u64().unwrap_or(1);
+        sets.flat_map(|set| (0..count(set)).map(move |ordinal| format!("{}-{ordinal}", name(set)))).collect()
+    }
+
+    /// Without topics of its own, a test has one that is on all brokers, and can spare one of them.
+    fn topics(&self, kafka: &Kafka) -> Vec<Topic<'_>> {
+        let is_in_sync = |pod: &&String| !kafka.behind.contains_key(*pod) && self.serving().any(|up| name(up) == *pod);
+        let topic = |name, replicas: Vec<String>, min_isr| Topic {
+            name,
+            in_sync: replicas.iter().filter(is_in_sync).cloned().collect(),
+            replicas,
+            min_isr,
+        };
+        if kafka.topics.is_empty() {
+            let brokers = self.places(|set| name(set).contains("kafka"));
+            return vec![topic("a", brokers.clone(), brokers.len().max(2) - 1)];
+        }
+        let owned = |pods: &[&str]| pods.iter().map(ToString::to_string).collect();
+        kafka.topics.iter().map(|(name, pods, min_isr)| topic(name, owned(pods), *min_isr)).collect()
+    }
+
     /// Follows the deletion of a pod by cpgen.
     pub(super) fn stop_node(&mut self, pod: &Value) {
-        // A server of ZooKeeper depends only on the others.
-        let is_ensemble = name(pod).contains("zookeeper");
-        let counts = |other: &&Value| !is_ensemble || name(other).contains("zookeeper");
-        let wanted: u64 =
-            self.of_kind("StatefulSet").filter(counts).filter_map(|set| set["spec"]["replicas"].as_u64()).sum();
-        let ready = self.of_kind("Pod").filter(counts).filter(|other| is_ready(other)).count() as u64;
-        let Some(kafka) = &mut self.kafka else { return };
-        if is_ready(pod) && (ready + 1 < wanted || !is_ensemble && !kafka.behind.is_empty()) {
-            self.violations.push(format!("{} stops while another node is away or behind", name(pod)));
+        // Without exec, cpgen cannot end the preStop hook, which waits until the others have caught up.
+        if let (Some(kafka), true) = (&mut self.kafka, self.forbidden.contains(&"pods/exec")) {
+            kafka.behind.clear();
         }
-        kafka.stopped.push(name(pod).to_owned());
+        let (Some(kafka), stopped) = (&self.kafka, name(pod).to_owned()) else { return };
+        let is_short = |members: &[String], left: usize, needed: usize| {
+            members.contains(&stopped) && left < needed.min(members.len() - 1)
+        };
+        let quorums =
+            [self.places(|set| name(set).contains("zookeeper")), self.places(|set| is_voter(&set["spec"]["template"]))];
+        let ends_quorum = quorums.iter().any(|members| {
+            let votes =
+                |up: &&Value| members.iter().any(|member| member == name(up)) && kafka.outside_quorum != Some(name(up));
+            is_short(members, self.serving().filter(votes).count(), members.len() / 2 + 1)
+        });
+        let ends_writes = !kafka.behind.contains_key(&stopped)
+            && self.topics(kafka).iter().any(|topic| is_short(&topic.replicas, topic.in_sync.len(), topic.min_isr));
+        if is_ready(pod) && !kafka.hung.contains(&&*stopped) && (ends_quorum || ends_writes) {
+            self.violations.push(format!("{stopped} stops while another node is away or behind"));
+        }
+        let kafka = self.kafka.as_mut().unwrap();
+        kafka.hung.retain(|hung| *hung != stopped);
+        kafka.has_displaced_leaders |= is_broker(pod);
+        kafka.restarting.insert(stopped.clone());
+        kafka.stopped.push(stopped);
     }
 
     /// Returns the steps that a slow pod of this kind still needs.
@@ -158,53 +226,96 @@ impl World {
         behind.retain(|_, steps| *steps > 0);
     }
 
-    /// Returns what survey.sh or watcher.sh prints for these arguments.
-    pub(super) fn survey(&self, tasks: &[&str]) -> Option<String> {
+    /// Returns what a script of cpgen prints for these arguments.
+    pub(super) fn survey(&mut self, tasks: &[&str]) -> Option<String> {
+        self.kafka.as_mut()?.has_displaced_leaders &= tasks.first() != Some(&"kafka-leader-election");
         let kafka = self.kafka.as_ref()?;
-        if tasks.is_empty() {
-            return Some(kafka.started_with.to_owned());
-        }
-        if tasks[0] == "cpgen-findings.json" {
-            return Some(format!("0\n{}", json!({ "format": 1, "time": 0, "found": kafka.found })));
-        }
-        let pods = || self.of_kind("Pod").filter(|pod| is_ready(pod));
-        let controllers: Vec<&str> = pods().filter(|pod| !is_broker(pod)).map(name).collect();
-        let leader = controllers.iter().find(|pod| **pod == kafka.leader).or(controllers.first()).copied();
-        let answer = |task: &&str| {
-            let words: Vec<&str> = task.split(' ').collect();
-            if let ["partitions", pod, ..] = words[..] {
-                return [words[0], pod, "0", &json!({ "value": kafka.partitions(pod) }).to_string(), ""].join("\0");
-            }
-            if let ["zookeeper", pod, ..] = words[..] {
-                let state = if kafka.outside_quorum == Some(pod) { "not serving" } else { "Zxid: 0x1\nMode: leader" };
-                return [words[0], pod, "0", state, ""].join("\0");
-            }
-            let mut beans = match words[..] {
-                ["jolokia", _, "b", ..] => vec![
-                    ("server:type=KafkaServer,name=BrokerState", 3),
-                    ("server:type=ReplicaManager,name=LeaderCount", 1),
-                    ("server:type=ReplicaManager,name=UnderReplicatedPartitions", kafka.behind.len()),
-                    ("server:type=ReplicaManager,name=UnderMinIsrPartitionCount", 0),
-                    ("server:type=ReplicaManager,name=ReassigningPartitions", 0),
-                ],
-                ["jolokia", pod, ..] => vec![
-                    ("controller:type=KafkaController,name=ActiveControllerCount", usize::from(leader == Some(pod))),
-                    ("controller:type=KafkaController,name=GlobalPartitionCount", 3),
-                    ("controller:type=KafkaController,name=OfflinePartitionsCount", 0),
-                ],
-                _ => Vec::new(),
-            };
-            if let (Some(left), ["jolokia", pod, "b", ..]) = (self.slow_steps(&[SlowStart::CatchingUp]), &words[..]) {
-                let size = if *pod == SLOW_BROKER { 1000 - left as usize } else { 1000 };
-                beans.push(("log:type=Log,name=Size,topic=a,partition=0", size << 20));
-            }
-            let level = self.metadata_level.unwrap_or_default() as usize;
-            beans.push(("server:type=MetadataLoader,name=CurrentMetadataVersion", level));
-            let values: Value =
-                beans.into_iter().map(|(bean, value)| (format!("kafka.{bean}"), json!({ "Value": value }))).collect();
-            let output = if words[0] == "jolokia" { json!({ "value": values }).to_string() } else { String::new() };
-            [words[0], words[1], "0", &output, ""].join("\0")
+        Some(match tasks {
+            [] => kafka.started_with.to_owned(),
+            ["cpgen-findings.json", ..] => format!("0\n{}", json!({ "format": 1, "time": 0, "found": kafka.found })),
+            ["kafka-topics", ..] => self.topics(kafka).iter().map(|topic| self.description(topic)).collect(),
+            ["kafka-leader-election", ..] | [_, "/tmp/stop" | "/tmp/turn"] => String::new(),
+            _ => tasks.iter().map(|task| self.answer(kafka, &Vec::from_iter(task.split(' ')))).collect(),
+        })
+    }
+
+    fn description(&self, Topic { name, replicas, in_sync, min_isr }: &Topic) -> String {
+        let id = |pod: &String| {
+            let (set, ordinal) = pod.rsplit_once('-').unwrap();
+            let template = &self.get(&format!("statefulset.apps/{set}"))?["spec"]["template"];
+            let first =
+                main_container(template)["env"].as_array()?.iter().find(|entry| entry["name"] == "CPGEN_FIRST_ID")?;
+            Some((text(first, "/value").parse::<u64>().unwrap() + ordinal.parse::<u64>().unwrap()).to_string())
         };
-        Some(tasks.iter().map(answer).collect())
+        let [replicas, in_sync] = [replicas, in_sync].map(|pods| Vec::from_iter(pods.iter().filter_map(id)));
+        format!(
+            "Topic: {name}\tPartitionCount: 1\tConfigs: cleanup.policy=compact,delete,min.insync.replicas={min_isr}\n\
+             \tTopic: {name}\tPartition: 0\tLeader: {}\tReplicas: {}\tIsr: {}\tElr: \n",
+            in_sync.first().map_or("none", String::as_str),
+            replicas.join(","),
+            in_sync.join(",")
+        )
+    }
+
+    fn answer(&self, kafka: &Kafka, words: &[&str]) -> String {
+        let (code, output) = match *words {
+            ["jolokia" | "exporter", pod, ..] if kafka.hung.contains(&pod) || kafka.mute.contains(&pod) => {
+                ("124", String::new())
+            }
+            ["zookeeper", pod, ..] if kafka.outside_quorum == Some(pod) => ("0", "not serving".to_owned()),
+            ["disk", ..] => ("0", "1 9".to_owned()),
+            ["zookeeper", ..] => ("0", "Zxid: 0x1\nMode: leader".to_owned()),
+            ["jolokia", pod, roles, ..] => ("0", json!({ "value": self.beans(kafka, pod, roles) }).to_string()),
+            _ => ("0", String::new()),
+        };
+        [words[0], words[1], code, &output, ""].join("\0")
+    }
+
+    fn beans(&self, kafka: &Kafka, pod: &str, roles: &str) -> Value {
+        let (topics, mut beans) = (self.topics(kafka), json!({}));
+        let mut add = |bean: &str, value: usize| beans[format!("kafka.{bean}")] = json!({ "Value": value });
+        add("server:type=MetadataLoader,name=CurrentMetadataVersion", self.metadata_level.unwrap_or_default() as usize);
+        if roles.contains('b') {
+            let leads = |topic: &&Topic| topic.in_sync.first().is_some_and(|leader| leader == pod);
+            let held =
+                Vec::from_iter(topics.iter().filter(|topic| topic.replicas.iter().any(|replica| replica == pod)));
+            let slow_steps = |kind| if pod == SLOW_BROKER { self.slow_steps(&[kind]) } else { None };
+            for topic in &held {
+                let size = 1000 - slow_steps(SlowStart::CatchingUp).unwrap_or(0) as usize;
+                let is_at_min_isr = leads(topic) && topic.in_sync.len() == topic.min_isr;
+                add(&format!("log:type=Log,name=Size,topic={},partition=0", topic.name), size << 20);
+                add(
+                    &format!("cluster:type=Partition,name=AtMinIsr,topic={},partition=0", topic.name),
+                    is_at_min_isr.into(),
+                );
+            }
+            add("server:type=KafkaServer,name=BrokerState", if kafka.recovering == Some(pod) { 2 } else { 3 });
+            let led = || topics.iter().filter(leads);
+            for (name, value) in [
+                ("PartitionCount", held.len()),
+                ("LeaderCount", led().count()),
+                ("UnderReplicatedPartitions", led().filter(|topic| topic.in_sync != topic.replicas).count()),
+                ("UnderMinIsrPartitionCount", 0),
+                ("ReassigningPartitions", 0),
+            ] {
+                add(&format!("server:type=ReplicaManager,name={name}"), value);
+            }
+        }
+        if roles.contains('c') {
+            let with_zookeeper = self.serving().filter(|pod| has_variable(pod, "CPGEN_WAIT_ZOOKEEPER"));
+            let controllers =
+                Vec::from_iter(self.serving().filter(|pod| is_voter(pod)).chain(with_zookeeper).map(name));
+            let leader = controllers.iter().find(|pod| **pod == kafka.leader).or(controllers.first());
+            for (name, value) in [
+                ("ActiveControllerCount", usize::from(leader == Some(&pod))),
+                ("ActiveBrokerCount", self.serving().filter(|pod| is_broker(pod)).count()),
+                ("GlobalPartitionCount", topics.len()),
+                ("OfflinePartitionsCount", topics.iter().filter(|topic| topic.in_sync.is_empty()).count()),
+                ("PreferredReplicaImbalanceCount", kafka.has_displaced_leaders.into()),
+            ] {
+                add(&format!("controller:type=KafkaController,name={name}"), value);
+            }
+        }
+        beans
     }
 }

@@ -61,7 +61,8 @@ pub struct World {
     pub kafka: Option<Kafka>,
     /// The level of `metadata.version`. The first node that starts sets it.
     pub metadata_level: Option<u64>,
-    /// The user may not read these kinds, or use these subresources: `secret`, `pods/exec`, `pods/eviction`, `pods/create`.
+    /// The user may not read these kinds, or use these subresources: `secret`, `pods/exec`, `pods/eviction`, `pods/create`,
+    /// `pods/delete`.
     pub forbidden: &'static [&'static str],
     /// A deletion of this kind reports success, and has no effect.
     pub undeletable: Option<&'static str>,
@@ -69,6 +70,8 @@ pub struct World {
     pub is_budget_spent: bool,
     /// With it, each Job is deleted as it ends, and kept here.
     pub cleaned_jobs: Option<Vec<Value>>,
+    /// New pods with these names are not scheduled.
+    pub pending: &'static [&'static str],
     /// These Secrets do not exist.
     pub missing_secrets: &'static [&'static str],
     /// The objects that runs have applied, whether or not that has changed them.

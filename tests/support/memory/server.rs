@@ -113,6 +113,11 @@ impl World {
             None if ["minAvailable", "maxUnavailable"].iter().all(|field| !object["spec"][field].is_null()) => {
                 error(ErrorKind::Invalid, &name, "is invalid: minAvailable and maxUnavailable cannot be both set")
             }
+            None if object["spec"]["updateStrategy"]["type"] == "OnDelete"
+                && object["spec"]["updateStrategy"]["rollingUpdate"].is_object() =>
+            {
+                error(ErrorKind::Invalid, &name, "is invalid: rollingUpdate is only allowed for RollingUpdate")
+            }
             None if self.refused.is_some_and(|word| format!("{name} {}", object["spec"]).contains(word)) => {
                 error(ErrorKind::Forbidden, &name, "is denied by a policy")
             }
@@ -414,6 +419,7 @@ impl Kubectl for Memory {
             return Ok(());
         }
         self.call(Moment::of_manifests(seen, false), |state| {
+            state.allow(if seen[0]["kind"] == "Pod" { "pods/delete" } else { "" })?;
             seen.iter().try_for_each(|object| state.delete_seen(object, cascade))
         })
     }
@@ -421,6 +427,9 @@ impl Kubectl for Memory {
     fn evict(&self, _: &str, pod: &Value) -> Result<bool> {
         self.call(Moment::Write, |state| {
             state.allow("pods/eviction")?;
+            if state.world.refused == Some("eviction") {
+                return Err(Error::new(ErrorKind::Forbidden, "admission webhook \"guard\" denied the request"));
+            }
             if state.world.is_budget_spent {
                 return Ok(false);
             }

@@ -1,0 +1,390 @@
+//! Carries out a [`Roll`]. Each turn:
+//!
+//! 1. While a replaced pod is not Ready, only that pod is read. Asking Kafka takes several calls.
+//! 2. It looks at the platform, and the roller decides.
+//! 3. Before pods stop, the run passes its gate, and sees that no pod has changed since the look.
+//!
+//! No timer stops a pod. A wait ends the run, and names the acceptance that would lead on. At the end, the preferred leaders are elected.
+
+use std::cell::RefCell;
+use std::time::Duration;
+
+use serde_json::Value;
+
+use super::headway::Headway;
+use super::pods::{Stopper, pods_by_selector};
+use super::wait::{FOLLOW, Look, RAREST, Turn, Waiter, short};
+use crate::apply::approval::Approval;
+use crate::apply::decide::Checks;
+use crate::apply::decide::rolling::{Targets, need_objection, unknown_objection};
+use crate::apply::look::inventory::label;
+use crate::apply::look::trials::is_final_refusal;
+use crate::apply::session::Session;
+use crate::apply::{Error, Result, listed};
+use crate::change::risks::RiskName;
+use crate::cluster::ObjectRef;
+use crate::model::resolved::PLATFORM_LABEL;
+use crate::observe::live::{Workload, uid};
+use crate::observe::roll::{self, hold};
+use crate::observe::rollout::Rollout;
+use crate::observe::{self, Depth, Fact, Sight, pod};
+use crate::roller::{self, Goal, Hazard, Obstacle, Pause, Roll, Verdict, Waivers, may_stop};
+
+/// The least time between two looks at Kafka. No watch reports a change of an ISR.
+const AGAIN: Duration = Duration::from_secs(3);
+/// After so long without progress, it asks Kafka although a replaced pod is still not Ready.
+const SLOW_START: Duration = Duration::from_secs(75);
+/// How long it waits for an unknown fact, for a renewed certificate, and before it uses the acceptance of a needed pod.
+const PATIENCE: Duration = Duration::from_secs(180);
+
+/// What a roll needs from the executor.
+pub trait Gates {
+    /// Runs the Job that a plan wants before each pod. Returns false if there is none.
+    fn run_job(&mut self) -> Result<bool>;
+    /// Fails if these pods must not stop for a reason outside Kafka.
+    fn pass(&mut self, pods: &[&Value]) -> Result<()>;
+}
+
+/// A pod of a StatefulSet that has to become Ready.
+struct Awaited {
+    set: ObjectRef,
+    name: String,
+    /// The UID of the pod that is stopping, if any.
+    old_uid: String,
+}
+
+pub struct Rolling<'r, 'w, 'a> {
+    waiter: &'r Waiter<'w>,
+    approval: &'r RefCell<Approval<'a>>,
+    checks: &'r Checks,
+    targets: &'r Targets,
+    stopper: Stopper<'r>,
+    roll: Roll,
+    goal: Goal,
+    progress: Progress,
+    awaited: Vec<Awaited>,
+    /// The UID of the pod for which the plan's Job has just passed.
+    vetted_uid: Option<String>,
+    /// The last look, and why the roller has paused at it.
+    sight: Option<Sight>,
+    pause: Option<Pause>,
+}
+
+#[derive(Default)]
+struct Progress {
+    headway: Headway,
+    /// It grows with each progress.
+    steps: u64,
+    last_step: Duration,
+    unknown_since: Option<Duration>,
+    done: u64,
+    total: u64,
+    estimate: String,
+    reason: String,
+    /// What the awaited pod does, or why it fails.
+    explanation: String,
+}
+
+impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
+    pub fn new(
+        waiter: &'r Waiter<'w>,
+        approval: &'r RefCell<Approval<'a>>,
+        checks: &'r Checks,
+        targets: &'r Targets,
+    ) -> Self {
+        let (roll, goal, progress, awaited, vetted_uid, sight, pause) = Default::default();
+        let stopper = Stopper::new(waiter.session, targets);
+        Rolling { waiter, approval, checks, targets, stopper, roll, goal, progress, awaited, vetted_uid, sight, pause }
+    }
+
+    pub fn run(mut self, gates: &mut dyn Gates) -> Result<()> {
+        let (waiter, cluster) = (self.waiter, &self.waiter.session.cluster);
+        // The watch keeps the result of a Job that the cluster deletes meanwhile.
+        let watched = cluster.query(&["job.batch", "statefulset.apps"]);
+        let is_complete = waiter.is_complete_in_time(Some(&watched), |turn| {
+            let again = self.take_turn(turn, gates)?;
+            let steps = self.roll.batches as u64 + self.progress.headway.steps;
+            if steps > self.progress.steps {
+                (self.progress.steps, self.progress.last_step) = (steps, turn.waited);
+            }
+            self.show(again.is_none());
+            Ok(again.map_or(Look::Complete, |again| Look::Waiting { state: steps.to_string(), again }))
+        })?;
+        if is_complete { self.restore_leaders() } else { Err(self.stall(waiter.session.options.idle_timeout)) }
+    }
+
+    /// Returns the time until the next turn, or `None` at the end.
+    fn take_turn(&mut self, turn: Turn, gates: &mut dyn Gates) -> Result<Option<Duration>> {
+        let session @ Session { cluster, options, .. } = self.waiter.session;
+        let stalled = turn.waited - self.progress.last_step;
+        let has_waited = |time: Duration| stalled >= time.min(options.idle_timeout / 2);
+        if let Some(set) = self.unready_set()? {
+            if turn.explains {
+                self.explain(&set, turn)?;
+            }
+            if !(turn.explains && has_waited(SLOW_START) || self.roll.has_suspects()) {
+                // No watch reports on a StatefulSet of another program.
+                return Ok(Some(if label(&set, PLATFORM_LABEL).is_some() { RAREST } else { AGAIN }));
+            }
+        } else {
+            self.progress.explanation.clear();
+        }
+        let is_stale = session.begin_look();
+        let Some(sight) = self.look()? else { return Ok(Some(AGAIN / 3)) };
+        // An explanation may just have found progress.
+        let is_overdue =
+            has_waited(PATIENCE) && self.roll.batches as u64 + self.progress.headway.steps == self.progress.steps;
+        let mut again = Some((stalled / 4).clamp(AGAIN, FOLLOW));
+        (self.pause, self.awaited) = (None, Vec::new());
+        self.progress.reason.clear();
+        match self.decide(&sight, turn, is_overdue) {
+            roller::Turn::Complete => again = None,
+            roller::Turn::Stop(nodes) => {
+                self.stop(&nodes, &sight, gates, &is_stale)?;
+                again = Some(AGAIN);
+            }
+            roller::Turn::Risk(hazards) if is_overdue || hazards.iter().any(|hazard| !hazard.danger.is_at_start()) => {
+                self.object(&hazards)?;
+            }
+            roller::Turn::Risk(hazards) => self.progress.reason.clone_from(&hazards[0].text),
+            roller::Turn::Wait(pause) => {
+                self.await_nodes(pause.awaited.as_slice(), &sight);
+                // A broker can be Ready before it is in all its ISRs.
+                if let Some(broker) = pause.awaited.and_then(|node| sight.pod(node)).filter(|pod| pod::is_ready(pod)) {
+                    let advance = self.progress.headway.of_catching_up(&sight.observation, broker, turn.waited);
+                    self.progress.explanation = advance.unwrap_or_default();
+                }
+                (self.progress.reason, self.pause) = (pause.reason.clone(), Some(pause));
+            }
+        }
+        if sight.platform.nodes.is_empty() && self.roll.batches > 0 {
+            return Err(Error::Stopped(format!("somebody has removed the platform {}", cluster.platform)));
+        }
+        self.sight = Some(sight);
+        self.limit_unknown(turn)?;
+        Ok(again)
+    }
+
+    /// Fails if a fact has been unknown for too long.
+    fn limit_unknown(&mut self, turn: Turn) -> Result<()> {
+        if self.pause.as_ref().is_none_or(|pause| pause.obstacle != Obstacle::Unknown) {
+            self.progress.unknown_since = None;
+        } else if turn.waited >= *self.progress.unknown_since.get_or_insert(turn.waited) + PATIENCE {
+            return Err(self.stall(PATIENCE));
+        }
+        Ok(())
+    }
+
+    /// `None` until the controller has seen the new templates.
+    fn look(&self) -> Result<Option<Sight>> {
+        let Session { cluster, options, .. } = self.waiter.session;
+        let is_observed = |set: &Value| Workload(set).update_revision().is_some();
+        let sets = cluster.get(self.targets.sets())?;
+        if !sets.iter().all(is_observed) {
+            return Ok(None);
+        }
+        let sight = Sight::read(cluster.kubectl, &cluster.namespace, &cluster.platform, &sets, Depth::Clients)?;
+        if let Some(reason) = sight.unread_pods() {
+            return Err(Error::Stopped(format!("no further pod stops, because the pods cannot be read: {reason}")));
+        }
+        for name in self.targets.sets() {
+            match sight.observation.objects.iter().find(|set| ObjectRef::of(set) == *name) {
+                Some(set) if !is_observed(set) => return Ok(None),
+                Some(set) if hold::is_held(set) || !matches!(self.targets, Targets::Held(_)) => {}
+                _ => return Err(crate::apply::run::changed(&name.to_string(), options)),
+            }
+        }
+        Ok(Some(sight))
+    }
+
+    fn decide(&mut self, sight: &Sight, turn: Turn, is_overdue: bool) -> roller::Turn {
+        self.goal = self.targets.goal(sight, &self.roll, self.stopper.may_delete());
+        self.goal.batch = self.batch_size(sight);
+        let (outdated, renewed) = (self.goal.outdated.len() as u64, self.goal.renewed.len() as u64);
+        let is_back = |node: &&usize| sight.platform.nodes[**node].is_up();
+        self.progress.done = self.goal.renewed.iter().filter(is_back).count() as u64;
+        self.progress.total = outdated + renewed;
+        let left = self.progress.total - self.progress.done;
+        if let Some(estimate) = self.progress.headway.gauge("pods".to_owned(), left, 1, turn.waited) {
+            self.progress.estimate = estimate;
+        }
+        let approval = self.approval.borrow();
+        let waivers = Waivers {
+            hazard: &|hazard| self.checks.objection(hazard).is_none_or(|objection| approval.covers(&objection)),
+            unknown: approval.covers(&unknown_objection()),
+            need: &|node| is_overdue && approval.covers(&need_objection(&node.name)),
+        };
+        self.roll.turn(&sight.platform, &self.goal, waivers, turn.waited)
+    }
+
+    /// Returns the size that the values ask for, or else says why pods go one at a time.
+    fn batch_size(&self, sight: &Sight) -> usize {
+        let mut sets = Vec::from_iter(self.goal.outdated.iter().filter_map(|node| sight.workload(*node)));
+        sets.dedup_by_key(|set| pod::name(set));
+        sets.retain(|set| roll::batch_size(set) > 1);
+        let Some(size) = sets.iter().map(|set| roll::batch_size(set)).min() else { return 1 };
+        let obstacle = if !self.goal.deferred.is_empty() || !self.stopper.may_delete() {
+            Some("Kubernetes can replace these pods only in order".to_owned())
+        } else if let Some(reason) = sight.platform.unasked() {
+            Some(format!("the replica lists are unknown: {reason}"))
+        } else {
+            sets.iter().find_map(|set| roll::batch_obstacle(&sight.observation, set, size))
+        };
+        let Some(obstacle) = obstacle else { return size };
+        self.approval.borrow_mut().note(&[format!("note: brokers stop one at a time, because {obstacle}")]);
+        1
+    }
+
+    fn stop(
+        &mut self,
+        nodes: &[usize],
+        sight: &Sight,
+        gates: &mut dyn Gates,
+        is_stale: &dyn Fn() -> bool,
+    ) -> Result<()> {
+        let (platform, first) = (&sight.platform, &sight.platform.nodes[nodes[0]]);
+        let is_vetted = self.vetted_uid.take().is_some_and(|uid| uid == first.uid);
+        let verdict = |unknown| may_stop(nodes, platform, Waivers { hazard: &|_| true, unknown, ..Waivers::NONE });
+        let waived = match (verdict(false), verdict(true)) {
+            (Verdict::Yes | Verdict::Risk(_), _) => None,
+            (_, Verdict::Wait(reason)) => Some(need_objection(&first.name).with_advice(reason)),
+            (Verdict::Wait(reason) | Verdict::Unknown(reason), _) => Some(unknown_objection().with_advice(reason)),
+        };
+        let is_waived = |risk: RiskName| waived.as_ref().is_some_and(|objection| objection.risk == risk);
+        // The Job can take minutes, so another look follows it.
+        if !is_vetted && !is_waived(RiskName::NEEDED_POD) && !platform.serves_nothing(first) && gates.run_job()? {
+            self.vetted_uid = Some(first.uid.clone());
+            return Ok(());
+        }
+        self.object(&roller::hazards(nodes, platform))?;
+        self.approval.borrow_mut().object_late(waived.as_slice())?;
+        gates.pass(&Vec::from_iter(nodes.iter().filter_map(|node| sight.pod(*node))))?;
+        let needs_hooks = !is_vetted && (platform.unasked().is_some() || is_waived(RiskName::UNCHECKED_STOP));
+        let outcome = self.stopper.stop(nodes, sight, needs_hooks, is_stale)?;
+        self.progress.reason = outcome.obstacle;
+        if !outcome.stopped.is_empty() {
+            self.roll.note_stop(&outcome.stopped, platform);
+            if !platform.serves_nothing(first) {
+                self.await_nodes(&outcome.stopped, sight);
+            }
+            let names = Vec::from_iter(outcome.stopped.iter().map(|node| &platform.nodes[*node].name));
+            self.progress.reason = format!("waiting for {}", listed(&names));
+        }
+        Ok(())
+    }
+
+    /// Shows hazards, and fails at one that is not accepted.
+    fn object(&self, hazards: &[Hazard]) -> Result<()> {
+        let objections = Vec::from_iter(hazards.iter().filter_map(|hazard| self.checks.objection(hazard)));
+        self.approval.borrow_mut().object_late(&objections)
+    }
+
+    fn await_nodes(&mut self, nodes: &[usize], sight: &Sight) {
+        for index in nodes {
+            let node = &sight.platform.nodes[*index];
+            if let Some(set) = sight.workload(*index).map(ObjectRef::of).filter(ObjectRef::is_stateful_set) {
+                let old_uid = if self.roll.has_stopped(node) { node.uid.clone() } else { String::new() };
+                self.awaited.push(Awaited { set, name: node.name.clone(), old_uid });
+            }
+        }
+    }
+
+    /// Returns the StatefulSet of an awaited pod that is not back as far as Kubernetes knows.
+    fn unready_set(&self) -> Result<Option<Value>> {
+        for Awaited { set, name, old_uid } in &self.awaited {
+            let found = self.waiter.session.cluster.get(&[set.clone(), ObjectRef::new("", "Pod", name)])?;
+            let is_ready = found.iter().any(|pod| pod["kind"] == "Pod" && uid(pod) != old_uid && pod::is_ready(pod));
+            let Some(set) = found.into_iter().find(|object| object["kind"] == "StatefulSet") else { continue };
+            if !is_ready
+                || self.goal.needs_settling && Workload(&set).available_replicas() < Workload(&set).ready_replicas()
+            {
+                return Ok(Some(set));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Finds out what the unready pods of a StatefulSet do. It fails if admission refuses them.
+    fn explain(&mut self, set: &Value, turn: Turn) -> Result<()> {
+        let cluster = &self.waiter.session.cluster;
+        let pods = pods_by_selector(cluster, set)?;
+        let advance = self.progress.headway.of_objects(cluster, &[set], &pods, turn.waited).pop().flatten();
+        let explanation =
+            advance.unwrap_or_else(|| observe::reason(cluster.kubectl, set, &pods, &self.waiter.warnings()));
+        // The event may be from an earlier change, so it takes two looks.
+        if is_final_refusal(&self.progress.explanation) && is_final_refusal(&explanation) {
+            return Err(self.waiter.refusal(&ObjectRef::of(set), &explanation));
+        }
+        self.waiter.note_crashes(set, &pods);
+        self.progress.explanation = explanation;
+        Ok(())
+    }
+
+    fn why(&self) -> &str {
+        if self.progress.explanation.is_empty() { &self.progress.reason } else { &self.progress.explanation }
+    }
+
+    fn show(&self, is_complete: bool) {
+        let Progress { done, total, estimate, .. } = &self.progress;
+        if *total == 0 || is_complete && self.roll.batches == 0 {
+            return;
+        }
+        let (title, participle) = match self.targets {
+            Targets::Held(_) => ("nodes".to_owned(), "updated"),
+            Targets::Stuck(set) => (short(set), "replaced"),
+            Targets::Pods(_) => ("pods".to_owned(), "restarted"),
+        };
+        let mut text = format!("{done} of {total} {participle}");
+        if !is_complete && self.roll.batches > 0 {
+            text.push_str(&format!(", batch {}{estimate}", self.roll.batches));
+        }
+        let rollout = Rollout { done: *done, total: *total, text, is_complete, has_failed: false };
+        self.waiter.session.console.show(&title, &rollout, self.why());
+    }
+
+    /// Returns the error that ends a wait.
+    fn stall(&self, waited: Duration) -> Error {
+        let Session { cluster, options, .. } = self.waiter.session;
+        let objection = self.pause.as_ref().zip(self.sight.as_ref()).and_then(|(pause, sight)| match pause.obstacle {
+            Obstacle::Need(node) => Some(need_objection(&sight.platform.nodes[node].name)),
+            Obstacle::Unknown => Some(unknown_objection()),
+            Obstacle::Firm => None,
+        });
+        let way_on = objection.map(|objection| {
+            format!(
+                ". Otherwise {}; {}",
+                objection.text,
+                self.approval.borrow().way_on(std::slice::from_ref(&objection))
+            )
+        });
+        Error::Stopped(format!(
+            "no progress for {} s, so no further pod stops{}{}. Repair what `cpgen status {} -n {}` shows, and {}{}",
+            waited.as_secs(),
+            if self.why().is_empty() { "" } else { ": " },
+            self.why().trim_end_matches('.'),
+            cluster.platform,
+            cluster.namespace,
+            options.repeat(),
+            way_on.unwrap_or_default()
+        ))
+    }
+
+    /// Kafka would do this by itself within `leader.imbalance.check.interval.seconds`, so a failure is only a note.
+    fn restore_leaders(&self) -> Result<()> {
+        let session @ Session { cluster, console, .. } = self.waiter.session;
+        let Some(Sight { observation, platform }) = &self.sight else { return Ok(()) };
+        let has_brokers = self.goal.renewed.iter().any(|node| platform.nodes[*node].is_broker);
+        if !has_brokers || observe::displaced_leaders(observation) == 0 {
+            return Ok(());
+        }
+        session.confirm_lock()?;
+        match observe::elect_leaders(cluster.kubectl, observation) {
+            Fact::Known(false) => {}
+            Fact::Known(true) => console.say("  the preferred leaders are elected"),
+            Fact::Unknown(reason) => console.say(format!(
+                "note: Kafka moves the leaders back to their preferred brokers later, because the election has failed: {reason}"
+            )),
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,215 @@
+//! The pods, partitions and quorums of a platform at one moment. A node is named by its index in [`Platform::nodes`].
+
+#[derive(Clone, Debug)]
+pub struct Platform {
+    pub nodes: Vec<Node>,
+    pub partitions: Partitions,
+    /// The number of under-replicated partitions that the answering brokers lead.
+    pub under_replicated: u64,
+    /// True if no controller is active, so that no partition could get a new leader.
+    pub lacks_controller: bool,
+}
+
+/// A pod of a workload, or the place of one that is missing.
+#[derive(Clone, Debug, Default)]
+pub struct Node {
+    pub name: String,
+    /// Empty if the pod is missing.
+    pub uid: String,
+    pub workload: String,
+    pub is_broker: bool,
+    pub quorum: Option<Quorum>,
+    /// True for the active controller, also if that is a broker with ZooKeeper, and for ZooKeeper's leader.
+    pub is_leader: bool,
+    pub process: Process,
+    /// What the readiness probe says. A pod that is stopping can still be Ready.
+    pub is_ready: bool,
+    /// True if all Ready pods of its workload have been so for `minReadySeconds`.
+    pub is_settled: bool,
+    pub is_stopping: bool,
+    pub recovers_logs: bool,
+    /// True if it has written to a disk that goes with the pod.
+    pub has_ephemeral_data: bool,
+    /// Why it would come back with less, whatever Kafka's state is.
+    pub hazards: Vec<Hazard>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Quorum {
+    ZooKeeper,
+    Kraft,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Process {
+    /// The pod is missing or Pending, or its server has crashed or not started yet.
+    #[default]
+    Down,
+    Answers {
+        serves_partitions: bool,
+        vote: Vote,
+    },
+    Silent {
+        reason: String,
+        /// True if the question has been sent, and the answer has not come.
+        has_timed_out: bool,
+        /// True if the other nodes confirm that this broker leads nothing and is in no ISR.
+        is_fenced: bool,
+    },
+    /// The Role, a policy or the values rule the question out, for this reason. Only its probe speaks for it.
+    Unasked(String),
+}
+
+/// What an answering node does in its quorum.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Vote {
+    /// It is no member, or its controller has not started.
+    None,
+    /// It leads, or has all that the leader has.
+    CaughtUp,
+    Behind,
+    /// It follows a dynamic quorum that does not count it.
+    Observer,
+    Leaderless,
+}
+
+#[derive(Clone, Debug)]
+pub enum Partitions {
+    Listed(Vec<Partition>),
+    /// All ISRs are complete, but the brokers do not name all their partitions.
+    AllInSync,
+    /// A broker is [`Process::Unasked`].
+    Unasked,
+    Unknown(String),
+}
+
+#[derive(Clone, Debug)]
+pub struct Partition {
+    /// `TOPIC-NUMBER`.
+    pub name: String,
+    /// A broker that has no pod has an index beyond the nodes.
+    pub replicas: Vec<usize>,
+    /// Empty if it has no leader.
+    pub in_sync: Vec<usize>,
+    pub min_in_sync: usize,
+}
+
+/// A loss that the stop of a pod would cause.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Hazard {
+    pub danger: Danger,
+    /// Acceptance keys are made from this sentence, so it is a stored format.
+    pub text: String,
+    pub advice: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Danger {
+    TerminatingPvc,
+    MissingPvc,
+    OnlyCopy,
+    Quota,
+    Certificate,
+}
+
+impl Danger {
+    /// True if it would keep the next pod from serving. A change of the manifests can repair that.
+    pub fn is_at_start(self) -> bool {
+        matches!(self, Danger::Quota | Danger::Certificate)
+    }
+}
+
+impl Partition {
+    /// True if it has no more replicas than it needs, so that every restart interrupts it.
+    pub fn has_no_spare(&self) -> bool {
+        self.replicas.len() <= self.min_in_sync.max(1)
+    }
+}
+
+impl Node {
+    /// False for Connect and the other clients of Kafka.
+    pub fn has_role(&self) -> bool {
+        self.is_broker || self.quorum.is_some()
+    }
+
+    pub fn is_up(&self) -> bool {
+        self.is_ready && !self.is_stopping
+    }
+
+    pub fn serves_partitions(&self) -> bool {
+        matches!(self.process, Process::Answers { serves_partitions: true, .. })
+    }
+
+    pub fn is_unasked(&self) -> bool {
+        matches!(self.process, Process::Unasked(_))
+    }
+
+    pub fn has_timed_out(&self) -> bool {
+        matches!(self.process, Process::Silent { has_timed_out: true, .. })
+    }
+
+    pub(super) fn vote(&self) -> Option<Vote> {
+        if let Process::Answers { vote, .. } = self.process { Some(vote) } else { None }
+    }
+
+    /// Returns why it has not answered.
+    pub(super) fn silence(&self) -> Option<String> {
+        let Process::Silent { reason, .. } = &self.process else { return None };
+        Some(format!("the state of {} is unknown: {reason}", self.name))
+    }
+
+    /// True if it may lead a partition, or be in an ISR.
+    pub(super) fn may_serve_partitions(&self) -> bool {
+        match self.process {
+            Process::Down => false,
+            Process::Answers { serves_partitions, .. } => serves_partitions,
+            Process::Silent { is_fenced, .. } => self.is_broker && !is_fenced,
+            Process::Unasked(_) => self.is_broker,
+        }
+    }
+}
+
+impl Platform {
+    pub fn find(&self, name: &str) -> Option<usize> {
+        self.nodes.iter().position(|node| node.name == name)
+    }
+
+    /// Returns the partitions, or none if they are not listed.
+    pub fn listed(&self) -> &[Partition] {
+        if let Partitions::Listed(partitions) = &self.partitions { partitions } else { &[] }
+    }
+
+    /// Returns why a broker or voter cannot be asked.
+    pub fn unasked(&self) -> Option<&str> {
+        self.nodes.iter().find_map(|node| match &node.process {
+            Process::Unasked(reason) if node.has_role() => Some(reason.as_str()),
+            _ => None,
+        })
+    }
+
+    pub(super) fn members(&self, quorum: Quorum) -> impl Iterator<Item = &Node> + Clone {
+        self.nodes.iter().filter(move |node| node.quorum == Some(quorum))
+    }
+
+    /// True if nobody would miss a node. Silence alone does not prove that: the other nodes must confirm it.
+    pub fn serves_nothing(&self, node: &Node) -> bool {
+        match (&node.process, node.quorum) {
+            (Process::Down, _) => true,
+            (Process::Unasked(_), _) => !node.is_ready,
+            (Process::Answers { serves_partitions, vote }, _) => {
+                !serves_partitions && matches!(vote, Vote::None | Vote::Leaderless)
+            }
+            (Process::Silent { is_fenced, .. }, None) => *is_fenced,
+            (Process::Silent { has_timed_out, .. }, Some(quorum)) => {
+                let mut votes =
+                    self.members(quorum).filter_map(Node::vote).filter(|vote| *vote != Vote::None).peekable();
+                *has_timed_out && votes.peek().is_some() && votes.all(|vote| vote == Vote::Leaderless)
+            }
+        }
+    }
+
+    /// True if a node does not answer, and Kafka does not rely on it for any partition. It would not react to SIGTERM either.
+    pub fn hangs(&self, node: &Node) -> bool {
+        node.has_timed_out() && (!node.may_serve_partitions() || self.serves_nothing(node))
+    }
+}
