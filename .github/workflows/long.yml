@@ -39,7 +39,7 @@ jobs:
       matrix: { name: "${{ fromJSON(needs.build.outputs.names) }}" }
     runs-on: ubuntu-24.04
     # If the cache was evicted, a part first builds cpgen and Kubernetes.
-    timeout-minutes: 120
+    timeout-minutes: 300
     env: { PART: "${{ matrix.name }}", CPGEN_REAL_LOGS: "1" }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

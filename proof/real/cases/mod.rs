@@ -36,6 +36,7 @@ mod planning;
 mod provisioning;
 mod quorum;
 mod removing;
+mod roller;
 mod rolling;
 mod scaling;
 mod scheduling;
@@ -153,6 +154,7 @@ pub const CASES: &[&[Case]] = &[
     nodes::CASES,
     minimal_plans::CASES,
     operating::CASES,
+    roller::CASES,
     approval::CASES,
     removing::CASES,
     planning::CASES,
