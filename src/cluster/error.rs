@@ -121,11 +121,6 @@ impl Error {
         Error::new(kind, format!("kubectl {verb}: {}", crate::passwords::scrub(reason.trim())))
     }
 
-    /// True if a webhook or a policy has denied the request. Any other [`ErrorKind::Forbidden`] is a missing right.
-    pub(crate) fn is_denial(&self) -> bool {
-        DENIALS.iter().any(|word| self.message.contains(word))
-    }
-
     /// True if a request has certainly failed at the API server, or on the way there. [`ErrorKind::Unavailable`] also covers a
     /// kubelet that does not answer, a script that fails in a pod, and a wrapper that refuses a call.
     pub(super) fn is_unserved(&self) -> bool {

@@ -234,12 +234,15 @@ fn the_strategy_and_partition_of_the_user_keep_their_meaning() {
 }
 
 #[test]
-fn a_budget_or_a_webhook_holds_a_restart_back_and_no_apply() {
+fn a_spent_budget_holds_a_restart_back_and_no_apply_even_if_a_webhook_denies_evictions() {
     let (lab, start) = lab(json!({}));
     let (mut spent, mut denied) = (start.clone(), start);
     (spent.is_budget_spent, denied.refused) = (true, Some("eviction"));
+    denied.edit("poddisruptionbudget.policy/orders-kafka", |budget| {
+        budget["status"] = json!({ "disruptionsAllowed": 0 })
+    });
     for mut world in [spent, denied] {
-        assert_eq!(lab.ends(&mut world, "restart kafka", 1, &["eviction"]).writes, 0);
+        assert_eq!(lab.ends(&mut world, "restart kafka", 1, &["allows no eviction now"]).writes, 0);
         lab.ends(&mut world, "-f new.yaml", 0, &["nodes: 3 of 3 updated"]);
     }
 }

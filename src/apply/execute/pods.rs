@@ -10,11 +10,11 @@ use kube_verdict::pod::items;
 use serde_json::{Value, json};
 
 use super::{failed_deletion, mark};
+use crate::apply::Result;
 use crate::apply::decide::rolling::{Targets, lacks_claim};
 use crate::apply::look::Connection;
 use crate::apply::look::inventory::label;
 use crate::apply::session::Session;
-use crate::apply::{Error, Result};
 use crate::cluster::{self, Cascade, ErrorKind, Exec, Kubectl, ObjectRef, Patch, Query, at_once};
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::live::uid;
@@ -154,7 +154,6 @@ impl<'s> Stopper<'s> {
         let Session { cluster, console, .. } = self.session;
         let hangs = sight.platform.hangs(&sight.platform.nodes[node]);
         if is_first
-            && self.may_evict
             && pod::is_ready(pod)
             && !hangs
             && let Some(result) = self.evict(pod, sight)?
@@ -181,22 +180,27 @@ impl<'s> Stopper<'s> {
     fn evict(&mut self, pod: &Value, sight: &Sight) -> Result<Option<Try>> {
         let Session { cluster, console, .. } = self.session;
         let (name, is_restart) = (pod::name(pod), matches!(self.targets, Targets::Pods(_)));
-        if roll::budgets(&sight.observation).known().is_some_and(|budgets| roll::is_never_evicted(pod, budgets)) {
+        let budgets = roll::budgets(&sight.observation);
+        let budgets = budgets.known().map_or(&[][..], Vec::as_slice);
+        if roll::is_never_evicted(pod, budgets) {
             return Ok(None);
         }
-        match cluster.kubectl.evict(&cluster.namespace, pod) {
-            Ok(false) => {}
-            Err(error) if error.is_denial() && is_restart => {
-                return Err(Error::Stopped(format!("{name} stays, because a policy denies its eviction: {error}")));
+        if self.may_evict {
+            match cluster.kubectl.evict(&cluster.namespace, pod) {
+                Ok(false) => {}
+                Err(error) if error.kind == ErrorKind::Forbidden => {
+                    console
+                        .say("not checked: whether a drain stops other pods, because you may not create pods/eviction");
+                    self.may_evict = false;
+                }
+                // The pod has several budgets.
+                Err(error) if error.kind == ErrorKind::Invalid && !is_restart => {}
+                result => return self.read_back(pod, result.map(drop)).map(Some),
             }
-            Err(error) if error.kind == ErrorKind::Forbidden => {
-                console.say("not checked: whether a drain stops other pods, because you may not create pods/eviction");
-                self.may_evict = false;
-                return Ok(None);
-            }
-            // The pod has several budgets.
-            Err(error) if error.kind == ErrorKind::Invalid && !is_restart => {}
-            result => return self.read_back(pod, result.map(drop)).map(Some),
+        }
+        // Without evictions, the status of the budget still counts.
+        if !self.may_evict && roll::covering(budgets, pod).all(|budget| budget["status"]["disruptionsAllowed"] != 0) {
+            return Ok(None);
         }
         if !is_restart && self.refused_uid == uid(pod) {
             return Ok(None);
