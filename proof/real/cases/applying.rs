@@ -89,7 +89,8 @@ fn values(stand: &mut Stand) -> Result<String> {
     let sizes =
         sh("k get pvc -l app.kubernetes.io/name=kafka -o jsonpath='{.items[*].spec.resources.requests.storage}'")?;
     ensure!(sizes == "20Gi 20Gi 20Gi", "{sizes}");
-    apply(&larger.changed(&json!({ "kafka": { "storage": { "disk1": {} } } })), &[])?.ends(0, &["3 of 3 replaced"])?;
+    apply(&larger.changed(&json!({ "kafka": { "storage": { "disk1": {} } } })), &[])?
+        .ends(0, &["nodes: 3 of 3 updated"])?;
     ensure!(sh("k get pvc -o name | grep -c disk1")? == "3\n", "not all brokers have the new disk");
     Ok("installed, pruned, refused a risk, explained a stuck pod, grew PVCs without a restart, added a disk".to_owned())
 }
