@@ -63,13 +63,15 @@ pub mod in_emit {
 
     /// Reports of `cpgen diff`.
     pub mod diff {
-        use kube_verdict::diff::{Diff, report};
+        use kube_verdict::diff::Diff;
+
+        use crate::emit::report::DiffFormat;
 
         /// Returns the whole report of a comparison.
         pub type Report = fn(&Diff) -> String;
         /// Formats by their names on the command line.
         pub const DIFFS: [(&str, Report); 3] =
-            [("text", report::text), ("json", report::json), ("markdown", report::markdown)];
+            [("text", |diff| DiffFormat::Text.report(diff)), ("json", |diff| DiffFormat::Json.report(diff)), ("markdown", |diff| DiffFormat::Markdown.report(diff))];
     }
 }
 

@@ -6,6 +6,7 @@ use kube_verdict::report::{self, Options, closing};
 use kube_verdict::source::{Finding, visible};
 use kube_verdict::verdict::{Found, Status, Verdict};
 
+use crate::passwords::masked_diff;
 use crate::terminal;
 
 pub use crate::moved::in_report::*;
@@ -53,8 +54,9 @@ pub enum DiffFormat {
 }
 
 impl DiffFormat {
-    /// Returns the whole report of a comparison.
+    /// Returns the whole report of a comparison, with its passwords masked.
     pub fn report(self, diff: &Diff) -> String {
+        let diff = &masked_diff(diff);
         match self {
             DiffFormat::Text => diff::report::text(diff),
             DiffFormat::Json => diff::report::json(diff),

@@ -5,12 +5,14 @@
 
 mod archive;
 mod excerpts;
+mod fields;
 mod places;
 mod property;
 mod text;
 
 pub(crate) use archive::Scrubber;
 pub(crate) use excerpts::without_secrets;
+pub(crate) use fields::{masked, masked_diff};
 pub(crate) use places::{Secret, places, withhold};
 pub use property::holds_secret;
 pub(crate) use property::looks_secret;

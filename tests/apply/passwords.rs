@@ -57,3 +57,57 @@ fn neither_the_runner_nor_a_plan_gets_an_unused_secret() {
         assert!(stored.contains("ordinary-word") && stored.contains("needed-1") && !stored.contains("unused-"));
     }
 }
+
+/// Each password contains `MARKED`.
+fn with_passwords(generation: u8) -> Value {
+    let password = format!("MARKED-{generation}");
+    let sidecar = json!({
+        "image": "example.com/agent:1",
+        "args": ["--password", password, format!("--api-key={password}")],
+        "env": [{ "name": "AGENT_TOKEN", "value": password }],
+    });
+    let jaas = format!("org.apache.kafka.common.security.plain.PlainLoginModule required username=\"a\" password=\"{password}\";");
+    json!({ "kafka": {
+        "env": { "DB_PASSWORD": password, "DB_URL": format!("postgres://app:{password}@db/shop"), "LOGIN": jaas },
+        "config": { "ssl.key.password": format!("two words {password}"), "num.io.threads": generation },
+        "jvmOptions": [format!("-Djavax.net.ssl.trustStorePassword={password}")],
+        "podAnnotations": { "example.com/token": password },
+        "sidecars": { "agent": sidecar },
+    } })
+}
+
+#[test]
+fn no_report_shows_a_password() {
+    let lab = Lab::new(&[("none", json!({})), ("old", with_passwords(4)), ("new", with_passwords(5))]);
+    let report = |line: &str| {
+        let run = lab.folder.run(&Vec::from_iter(line.split(' ')));
+        let said = run.stdout + &run.stderr;
+        assert!(run.code <= 1 && !said.contains("MARKED"), "{line}:\n{said}");
+        said
+    };
+    for name in ["none", "old", "new"] {
+        lab.folder.write(&format!("{name}.out"), lab.cpgen(&format!("render -f {name}.yaml")));
+    }
+    assert!(lab.folder.read("new.out").contains("ssl.key.password=two words MARKED-5"));
+    assert!(lab.cpgen("show values -f new.yaml").contains("MARKED-5"));
+    let mut world = lab.installed("none");
+    for (old, new) in [("none", "old"), ("old", "new"), ("new", "none")] {
+        for (ending, format) in [("yaml", "text"), ("yaml", "markdown"), ("yaml", "json"), ("out", "json")] {
+            let said = report(&format!("diff {old}.{ending} {new}.{ending} -o {format}"));
+            let fields = ["env[DB_PASSWORD]", "ssl.key.password=(redacted", "num.io.threads="];
+            assert!(fields.iter().all(|field| said.contains(field)), "{said}");
+        }
+        report(&format!("plan change {old}.yaml {new}.yaml"));
+        let page = lab.folder.read("plan/01-apply/README.md");
+        let dry_run = lab.ends(&mut world, &format!("-f {new}.yaml --dry-run"), 0, &["env[DB_PASSWORD]"]).said;
+        let run = lab.ends(&mut world, &format!("-f {new}.yaml"), 0, &["complete"]).said;
+        let rollback = lab.ends(&mut world, "rollback --dry-run", 0, &["env[DB_PASSWORD]"]).said;
+        for said in [page, dry_run, run, rollback] {
+            assert!(!said.contains("MARKED"), "{said}");
+        }
+    }
+    for format in ["text", "json", "junit", "tap", "pretty", "sarif", "github", "gitlab"] {
+        report(&format!("validate new.out -o {format}"));
+        report(&format!("lint new.out -o {format}"));
+    }
+}

@@ -30,7 +30,7 @@ const CPGEN: Table = &[
     ("secrets", &["model"]),
     ("import", &["values", "model", "secrets"]),
     ("overview", &["model", "manifest", "check", "secrets"]),
-    ("emit", &["manifest", "check", "terminal"]),
+    ("emit", &["passwords", "manifest", "check", "terminal"]),
     ("chart", &["model", "manifest", "check", "pipeline", "emit"]),
     (
         "plan",
@@ -65,6 +65,7 @@ const CPGEN: Table = &[
             "pipeline",
             "change",
             "overview",
+            "emit",
             "plan",
             "cluster",
             "roller",

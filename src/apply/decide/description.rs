@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kube_verdict::diff::{Change, Outcome, Pods, Status, report};
+use kube_verdict::diff::{Change, Outcome, Pods, Status};
 
 use super::objections::Situation;
 use super::rolling::holds;
@@ -11,6 +11,7 @@ use crate::apply::look::fields::editor;
 use crate::apply::look::inventory::{is_protected, values_of};
 use crate::apply::{listed, shortened};
 use crate::cluster::ObjectRef;
+use crate::emit::report::DiffFormat;
 use crate::observe::live::Workload;
 use crate::observe::roll::batch_size;
 use crate::plan::of_id;
@@ -19,7 +20,7 @@ pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<
     let Situation { stage, inventory, transition, .. } = situation;
     let mut lines = Vec::new();
     if is_dry_run {
-        lines.push(report::text(&transition.diff).trim_end().to_owned());
+        lines.push(DiffFormat::Text.report(&transition.diff).trim_end().to_owned());
     } else {
         for (status, word) in [(Status::Added, "add"), (Status::Changed, "change"), (Status::Removed, "prune")] {
             let outcomes = transition.diff.outcomes.iter().filter(|outcome| outcome.status == status);

@@ -1,8 +1,9 @@
 //! The diff at the end of a stage's page.
 
-use kube_verdict::diff::{self, Diff, Origin, report};
+use kube_verdict::diff::{self, Diff, Origin};
 use kube_verdict::source::Source;
 
+use crate::emit::report::DiffFormat;
 use crate::manifest::is_carried_values;
 use crate::plan::Written;
 
@@ -22,7 +23,7 @@ pub(super) fn changes(written: &Written, before: &str, stage: &str) -> String {
     // The page has restarts and risks above, and its commands avoid what the API server would refuse.
     let mut outcomes = diff::diff(old, new, written.minor).outcomes;
     outcomes.iter_mut().for_each(|outcome| outcome.refusals.clear());
-    let report = report::markdown(&Diff { outcomes, ..Diff::default() });
+    let report = DiffFormat::Markdown.report(&Diff { outcomes, ..Diff::default() });
     // The report's first line counts restarts, of which it knows none here.
     let objects = report.split_once('\n').map(|(_, rest)| rest.trim()).filter(|rest| !rest.is_empty());
     format!("## Changes since {before}\n\n{}", objects.unwrap_or("No object changes."))

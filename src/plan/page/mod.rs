@@ -9,6 +9,7 @@ use kube_verdict::source::visible;
 
 use super::Written;
 use super::format::{Action, Edge, Plan, Restart, Rollback, Stage};
+use crate::passwords::masked;
 use crate::values::{from_value, write};
 use changes::changes;
 use commands::commands;
@@ -136,7 +137,7 @@ fn stage(root: &Path, written: &Written, stage: &Stage, warning: &str, about: &s
     if matches!(stage.rollback, Rollback::None { .. }) {
         parts.push("**After this stage you cannot go back.**".to_owned());
     }
-    let values = write(&from_value(stage.values.clone()), false);
+    let values = write(&from_value(masked("", &stage.values)), false);
     if !stage.values.is_null() && values.lines().count() <= MOST_LINES {
         parts.push(format!("These values change:\n\n```yaml\n{values}```"));
     }
