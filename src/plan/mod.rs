@@ -92,6 +92,7 @@ const KINDS: &[Kind] = &[
     kind::replication::hold,
     kind::certificates::stages,
     kind::storage::grow,
+    kind::images::pull_secrets,
     kind::upgrade::on_zookeeper,
     kind::migration::stages,
     kind::upgrade::on_kraft,

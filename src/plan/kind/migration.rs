@@ -3,7 +3,7 @@
 use kube_verdict::source::Findings;
 use serde_json::json;
 
-use super::{claims, leftovers};
+use super::{claims, images, leftovers, upgrade};
 use crate::model::Metadata;
 use crate::model::component::{kraft, zookeeper};
 use crate::model::resolved::object_name;
@@ -35,9 +35,16 @@ pub(in crate::plan) fn stages(draft: &mut Draft) -> Result<(), Findings> {
         for key in ["version", "image", "quorum", "metadataVersion"] {
             next.take(&["kraft", key], &start.side);
         }
-        if !start.version(&start.values.kraft.version).has_kraft() {
+        let inherits_other = start.values.kraft.version.is_none() && start.values.platform.version != *start.kafka_version();
+        if inherits_other && draft.style == Style::Change || !start.version(&start.values.kraft.version).has_kraft() {
             next.set(&["kraft", "version"], &*start.kafka_version().0);
         }
+        if start.kafka_version() == target.version(&target.values.kraft.version) {
+            next.take(&["kraft", "image"], &target.side);
+        } else {
+            upgrade::follow_repository(&["kraft"], &target, &mut next);
+        }
+        images::pin(&["kraft"], &target, &mut next);
     }
     // A stage that the old values have begun may not be complete.
     for metadata in &ORDER[from.max(1)..=to] {

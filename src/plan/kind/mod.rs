@@ -3,6 +3,7 @@
 pub mod authorization;
 pub mod certificates;
 pub mod controller_listener;
+pub mod images;
 pub mod listeners;
 pub mod migration;
 pub mod quorum;

@@ -3,6 +3,7 @@
 use kafka_verdict::property::Version;
 use kube_verdict::source::Findings;
 
+use super::images::{self, EDITION, REGISTRY};
 use crate::model::component::kraft::MetadataVersion;
 use crate::model::part::image::Image;
 use crate::model::part::lines::Feature;
@@ -36,34 +37,53 @@ fn raises_format(now: &State, target: &State) -> bool {
     now.platform.metadata == Metadata::Zookeeper && old < new
 }
 
-/// Gives a component what goes with its new version: image, logging, Java options, and no property that has been removed.
-fn follow(key: &str, now: &State, target: &State, next: &mut Side) {
-    for section in now.side.sections(key).into_iter().filter(|section| target.side.has(section)) {
-        for setting in ["image", "logging", "jvmOptions"] {
-            next.take(&below(&section, &[setting]), &target.side);
-        }
-        // Control Center has this disk from version 8 on.
-        if key == "controlCenter" && now.version(&now.values.control_center.version).has_zookeeper() {
-            next.take(&below(&section, &["storage", "prometheus"]), &target.side);
-        }
-        for property in now.side.keys(&below(&section, &["config"])) {
-            let path = below(&section, &["config", property]);
-            let has_stage = super::listeners::is_security(property)
-                || property == PROTOCOL
-                || property == MESSAGE_FORMAT && raises_format(now, target);
-            if !target.side.has(&path) && !has_stage {
-                next.put(&path, None);
-            }
+/// Gives a section what goes with its new version: image, logging, Java options, and no property that has been removed.
+fn follow(section: &[&str], now: &State, target: &State, next: &mut Side) {
+    if !target.side.has(section) {
+        return;
+    }
+    for setting in ["image", "logging", "jvmOptions"] {
+        next.take(&below(section, &[setting]), &target.side);
+    }
+    // Control Center has this disk from version 8 on.
+    if section == ["controlCenter"] && now.version(&now.values.control_center.version).has_zookeeper() {
+        next.take(&below(section, &["storage", "prometheus"]), &target.side);
+    }
+    for property in now.side.keys(&below(section, &["config"])) {
+        let path = below(section, &["config", property]);
+        let has_stage = super::listeners::is_security(property)
+            || property == PROTOCOL
+            || property == MESSAGE_FORMAT && raises_format(now, target);
+        if !target.side.has(&path) && !has_stage {
+            next.put(&path, None);
         }
     }
 }
 
-/// Gives brokers the repository and the edition of the target for a version on the way there. Controllers get that edition too.
-fn follow_repository(now: &State, target: &State, next: &mut Side) {
-    next.take(&["platform", "edition"], &target.side);
-    for section in now.side.sections("kafka").into_iter().filter(|section| target.side.has(section)) {
-        next.take(&below(&section, &["image", "repository"]), &target.side);
+/// Calls [`follow`] for all pools of brokers or controllers.
+fn follow_nodes(key: &str, now: &State, target: &State, next: &mut Side) {
+    for section in now.side.sections(key) {
+        follow(&section, now, target, next);
+        if !target.side.has(&section) {
+            follow_repository(&section, target, next);
+        }
+        // With KRaft, all nodes change their edition in one later stage, so they pass through the new version of the old one.
+        if images::is_same(&EDITION, next, target) {
+            images::pin(&section, target, next);
+        }
     }
+}
+
+/// Gives nodes only the repository of the target. A pool that goes gets that of the other brokers.
+pub(super) fn follow_repository(section: &[&str], target: &State, next: &mut Side) {
+    let source = if target.side.has(section) { section } else { &section[..1] };
+    let repository = target.side.tree.get(&below(source, &["image", "repository"]));
+    next.put(&below(section, &["image", "repository"]), repository.cloned());
+}
+
+fn changes_edition(now: &State, target: &State) -> bool {
+    now.values.platform.edition != target.values.platform.edition
+        || now.values.kafka.image.is_retired() && !target.values.kafka.image.is_retired()
 }
 
 fn step(name: &'static str, title: &'static str, about: String) -> Step {
@@ -79,7 +99,7 @@ fn brokers(version: &PlatformVersion, now: &State, target: &State) -> Step {
     let mut about = format!("The brokers get version {}.", version.0);
     let gets_server =
         target.values.kafka.image == Image::default() && target.values.platform.edition == Edition::Enterprise;
-    if now.values.kafka.image.is_retired() && gets_server {
+    if changes_edition(now, target) && gets_server {
         about.push_str(
             " **They become cp-server, which needs a licence.** `platform.edition: community` takes cp-kafka.",
         );
@@ -117,15 +137,23 @@ pub(in crate::plan) fn on_zookeeper(draft: &mut Draft) -> Result<(), Findings> {
         let of_servers = if migrates { &version } else { target.version(&target.values.zookeeper.version) };
         next.set(&["zookeeper", "version"], &*of_servers.0);
         if !migrates {
-            follow("zookeeper", &start, &target, &mut next);
+            follow(&["zookeeper"], &start, &target, &mut next);
+            images::pin(&["zookeeper"], &target, &mut next);
         }
         let about = format!("The ZooKeeper servers get version {}.", of_servers.0);
         draft.push(step("new-zookeeper", "Upgrade ZooKeeper", about), next.clone())?;
+    }
+    // After a migration, the metadata belongs to one edition.
+    if upgrades || migrates && changes_edition(&start, &target) {
         next.set(&["kafka", "version"], &*version.0);
+        images::switch_edition(&start, &target, &mut next);
         if version == *target.kafka_version() {
-            follow("kafka", &start, &target, &mut next);
-        } else if start.values.kafka.image.is_retired() {
-            follow_repository(&start, &target, &mut next);
+            follow_nodes("kafka", &start, &target, &mut next);
+        } else if changes_edition(&start, &target) {
+            for pool in start.side.sections("kafka") {
+                follow_repository(&pool, &target, &mut next);
+                images::pin(&pool, &target, &mut next);
+            }
         }
         if version.minor() > start.kafka_version().minor() && !start.values.kafka.config.contains_key(PROTOCOL) {
             configure(&start, &mut next, PROTOCOL, &of_kafka(start.kafka_version()).to_string());
@@ -173,13 +201,13 @@ pub(in crate::plan) fn on_kraft(draft: &mut Draft) -> Result<(), Findings> {
     }
     next.set(&METADATA_VERSION, "keep");
     next.set(&["kraft", "version"], &*new.0);
-    follow("kraft", &start, &target, &mut next);
+    follow_nodes("kraft", &start, &target, &mut next);
     if start.platform.cluster.pools.iter().any(|pool| pool.component == "kraft") || draft.style == Style::Released {
         let about = format!("The controllers get version {}.", new.0);
         draft.push(step("new-controllers", "Upgrade the controllers", about), next.clone())?;
     }
     next.set(&["kafka", "version"], &*target.kafka_version().0);
-    follow("kafka", &start, &target, &mut next);
+    follow_nodes("kafka", &start, &target, &mut next);
     draft.push(brokers(target.kafka_version(), &start, &target), next)?;
     clients(draft)
 }
@@ -189,14 +217,28 @@ fn clients(draft: &mut Draft) -> Result<(), Findings> {
     next.take(&["platform", "version"], &target.side);
     let version = &target.values.platform.version.0;
     let mut about = format!("The other components get version {version}.");
-    for key in super::clients() {
-        follow(key, &now, &target, &mut next);
-        for section in now.side.sections(key).into_iter().filter(|section| target.side.has(section)) {
-            let path = below(&section, &["version"]);
+    if images::is_same(&EDITION, &next, &target) {
+        next.take(&REGISTRY, &target.side);
+    }
+    for section in super::clients().flat_map(|key| now.side.sections(key)) {
+        let path = below(&section, &["version"]);
+        // Jobs inherit the image of the brokers.
+        let is_server = section != ["provisioning"] && images::repository(&now, &section).is_some();
+        if is_server && images::repository(&target, &section).is_none() {
+            // A later stage removes it.
+            if !next.has(&path) {
+                next.set(&path, &*now.values.platform.version.0);
+            }
+            images::pin(&section, &now, &mut next);
+        } else if target.side.has(&section) {
+            follow(&section, &now, &target, &mut next);
+            if is_server {
+                images::pin(&section, &target, &mut next);
+            }
             next.take(&path, &target.side);
-            let own = target.side.tree.get(&path).and_then(|own| own.to_json().as_str().map(str::to_owned));
-            if let Some(own) = own.filter(|own| own != version) {
-                about.push_str(&format!(" `{}` has {own}, because its `version` is set.", section.join(".")));
+            let pinned = target.side.tree.get(&path).and_then(|pinned| pinned.to_json().as_str().map(str::to_owned));
+            if let Some(pinned) = pinned.filter(|pinned| pinned != version) {
+                about.push_str(&format!(" `{}` has {pinned}, because its `version` is set.", section.join(".")));
             }
         }
     }

@@ -1,6 +1,7 @@
 //! `cpgen plan change`: the stages between any two values files.
 
 mod harm;
+mod images;
 mod replication;
 
 use proptest::prelude::Rng;
