@@ -76,8 +76,12 @@ pub fn is_running(pod: &Value) -> bool {
 
 /// Returns the container with the component's own process.
 pub fn main(pod: &Value) -> &Value {
-    let containers = &pod["spec"]["containers"];
-    items(&pod["spec"], "containers").find(|container| container["name"] == component(pod)).unwrap_or(&containers[0])
+    // In the pods of cp-helm-charts, an exporter comes first.
+    let is_main = |container: &&Value| match component(pod) {
+        "" => container["name"].as_str().is_some_and(|name| name.starts_with("cp-")),
+        component => container["name"] == component,
+    };
+    items(&pod["spec"], "containers").find(is_main).unwrap_or(&pod["spec"]["containers"][0])
 }
 
 pub fn env<'v>(pod: &'v Value, variable: &str) -> Option<&'v str> {

@@ -38,6 +38,11 @@ pub fn forward(record: &Value) -> Option<&str> {
     Some(text(record, "/data/forward")).filter(|command| !command.is_empty())
 }
 
+/// Returns the point of no return before which the plan has stopped.
+pub fn awaited_acceptance(record: &Value) -> Option<&str> {
+    Some(text(record, "/data/awaits")).filter(|name| !name.is_empty())
+}
+
 /// Returns when an object was last written. Empty if it does not say.
 pub fn written(object: &Value) -> &str {
     let writes = items(&object["metadata"], "managedFields").map(|entry| text(entry, "/time"));

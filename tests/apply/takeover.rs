@@ -49,9 +49,11 @@ fn assert_is_release(world: &World, story: &str) {
         let live = &world.objects[&cpgen::cluster::ObjectRef::of(&object)];
         let object = world.admission.mutated(object);
         assert_eq!([&live["spec"], &live["data"]], [&object["spec"], &object["data"]], "{story}");
+        let managers = Vec::from_iter(live["metadata"]["managedFields"].as_array().unwrap().iter().map(|entry| &entry["manager"]));
+        assert_eq!(managers, ["helm"], "{}\n{story}", live["metadata"]["name"]);
     }
     assert_eq!(platform_objects(world).count(), 0, "{story}");
-    let mut pods = world.of_kind("Pod");
+    let mut pods = world.of_kind("Pod").chain(world.of_kind("PersistentVolumeClaim"));
     assert!(pods.all(|pod| pod["metadata"]["labels"]["cpgen.dev/platform"].is_null()), "{story}");
 }
 
@@ -249,4 +251,78 @@ fn a_release_of_only_connect_needs_no_job() {
     let said = lab.ends(&mut world, "plan", 0, &["complete"]).said;
     lab.assert_complete(&world, "values", &said);
     assert_eq!(world.jobs_started, 0);
+}
+
+#[test]
+fn its_pvcs_stay_known_and_no_other_is_taken_by_its_name() {
+    let (lab, mut world) = release();
+    let namesake = json!({ "name": "datadir-0-rel-cp-kafka-7", "labels": { "team": "other" } });
+    world.store(json!({ "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": namesake }));
+    lab.ends(&mut world, "plan", 0, &["complete"]);
+    let purge = "uninstall rel --delete-pvcs --accept delete-pvc";
+    let is_purged = |world: &World| {
+        world.of_kind("PersistentVolumeClaim").map(|pvc| &pvc["metadata"]["name"]).eq([&namesake["name"]])
+    };
+
+    // As after a migration to KRaft.
+    let mut migrated = world.clone();
+    migrated.remove(&ZOOKEEPER.parse().unwrap(), cpgen::cluster::Cascade::Background);
+    lab.ends(&mut migrated, purge, 0, &["datalogdir-rel-cp-zookeeper-2", "are the platform's: datadir-0-rel-cp-kafka-7"]);
+    assert!(is_purged(&migrated));
+
+    // As after a takeover with kubectl or an older cpgen.
+    for pvc in world.objects.values_mut().filter(|object| object["kind"] == "PersistentVolumeClaim") {
+        pvc["metadata"]["labels"].as_object_mut().unwrap().retain(|key, _| !key.contains('/'));
+    }
+    lab.ends(&mut world, "uninstall rel", 0, &["these PVCs stay"]);
+    lab.ends(&mut world, "-f values.yaml --set zookeeper.replicas=1", 1, &["orphaned-pvc", "datadir-rel-cp-zookeeper-2"]);
+    lab.ends(&mut world, purge, 0, &["datadir-0-rel-cp-kafka-2"]);
+    assert!(is_purged(&world));
+}
+
+#[test]
+fn a_kept_object_stays_and_the_rollback_shows_its_restarts_first() {
+    const KEPT: &str = "configmap/rel-cp-kafka-jmx-configmap";
+    let (lab, mut world) = release();
+    world.edit(KEPT, |map| map["metadata"]["annotations"]["helm.sh/resource-policy"] = "keep".into());
+    lab.ends(&mut world, "plan", 0, &["  delete: configmap/", &format!("not to be deleted: {KEPT}")]);
+    assert!(world.get(KEPT).is_some());
+    lab.ends(&mut world, "plan --rollback --dry-run", 0, &["01-take-over to rollback-pods", "rel-cp-kafka (3 pods"]);
+
+    let warning = lab.folder.run(&["render", "-f", "values.yaml"]).stderr;
+    assert!(warning.contains("remove kafka.rollGate.giveUpAfterSeconds and kafka.rollout.podManagement"), "{warning}");
+    let strict = "--set kafka.rollGate.giveUpAfterSeconds=null,kafka.rollout.podManagement=Parallel";
+    lab.ends(&mut world, &format!("-f values.yaml {strict}"), 0, &["complete"]);
+}
+
+#[test]
+fn zookeeper_is_held_by_default_and_no_job_needs_a_licence() {
+    let lab = lab();
+    let values = lab.folder.read("values.yaml");
+    assert!(values.contains("  metadata: zookeeper"));
+    lab.folder.write("values.yaml", values.replace("  metadata: zookeeper", "  #"));
+    lab.cpgen("plan takeover release.yaml -f values.yaml");
+    assert!(lab.folder.read("plan/01-take-over/zookeeper/statefulset.yaml").contains("OnDelete"));
+    for file in lab.folder.files() {
+        assert!(!lab.folder.read(&file).contains("/cp-server:"), "{file}");
+    }
+}
+
+#[test]
+fn the_case_and_the_parts_of_a_principal_count() {
+    let lab = lab();
+    let authorizer = "kafka.security.authorizer.AclAuthorizer";
+    let variables = format!(
+        "{{name: KAFKA_SUPER_USERS, value: 'User:CN=a,O=b;User:ANONYMOUS'}}\n        \
+         - {{name: KAFKA_AUTHORIZER_CLASS_NAME, value: {authorizer}}}\n        - {{name: KAFKA_LOG_DIRS"
+    );
+    lab.folder.write("release.yaml", manifest().replace("{name: KAFKA_LOG_DIRS", &variables));
+    for (users, is_changed) in
+        [("User:ANONYMOUS; User:CN=a,O=b", false), ("User:CN=A,O=b;User:ANONYMOUS", true), ("User:CN=a;User:ANONYMOUS,O=b", true)]
+    {
+        let config = json!({ "authorizer.class.name": authorizer, "super.users": users, "allow.everyone.if.no.acl.found": true });
+        lab.folder.write("acls.yaml", json!({ "kafka": { "config": config } }).to_string());
+        lab.cpgen("plan takeover release.yaml -f values.yaml -f acls.yaml");
+        assert_eq!(lab.folder.read("plan/plan.json").contains("`super.users` is "), is_changed, "{users}");
+    }
 }

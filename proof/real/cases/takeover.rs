@@ -1,7 +1,7 @@
 //! A release of cp-helm-charts at 6.1 becomes a platform of cpgen, and goes on to 8.4, with `cpgen apply` alone and under writes.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
@@ -46,6 +46,10 @@ fn at_6_1(file: &str) -> Result<String> {
     Ok(text.replace("cp-server", "cp-enterprise-kafka").replace("7.9.2", "6.1.0"))
 }
 
+fn helm(cluster: &Cluster, folder: &Path, verb: &str) -> Result<String> {
+    cluster.shell(folder, &format!("'{}' {verb} rel ./chart -n kafka", crate::helm::program()?.display()))
+}
+
 /// Starts the release, and writes its plan. Returns the folder and the platform.
 fn release(stand: &mut Stand, has_connect: bool) -> Result<(PathBuf, Platform)> {
     stand.clear()?;
@@ -56,14 +60,14 @@ fn release(stand: &mut Stand, has_connect: bool) -> Result<(PathBuf, Platform)> 
         values = values.replace("cp-kafka-connect: { enabled: false }", WITH_CONNECT);
         manifest.push_str(&at_6_1("connect.yaml")?);
     }
-    fs::create_dir_all(&folder)?;
+    fs::create_dir_all(folder.join("chart/templates"))?;
+    fs::write(folder.join("chart/Chart.yaml"), "{ apiVersion: v2, name: release, version: 1.0.0 }")?;
     fs::write(folder.join("chart-values.yaml"), values)?;
-    fs::write(folder.join("manifest.yaml"), manifest)?;
+    fs::write(folder.join("chart/templates/manifest.yaml"), manifest)?;
     let platform = Platform::of_values(&folder.join("values.yaml"), "rel", NAMESPACE).with(&["--set", FAST]);
     make_namespace(&stand.cluster, NAMESPACE, &[])?;
     stand.changed_to(platform.clone());
-    // Like Helm, this leaves out the annotation of `kubectl apply`.
-    stand.cluster.shell(&folder, "kubectl create -n kafka -f manifest.yaml")?;
+    helm(&stand.cluster, &folder, "install")?;
     platform.wait(&stand.cluster, BOOT)?;
     stand.cluster.shell(&folder, &format!("{STEPS} {FAST}"))?;
     Ok((folder, platform))
@@ -136,6 +140,10 @@ fn and_back(stand: &mut Stand) -> Result<String> {
         left.lines().all(|name| name.starts_with("pod/") || name.starts_with("replicaset")),
         "the rollback has left {left}"
     );
+    let revisions = || cluster.ask(&["get", "statefulset", "-n", NAMESPACE, "-o", "jsonpath={.items[*].status.updateRevision}"]);
+    let rolled_back = revisions()?;
+    helm(cluster, &folder, "upgrade")?;
+    ensure!(revisions()? == rolled_back, "an upgrade without a change restarts pods");
     // Its folders belong to root, on volumes whose root already has the group of cpgen's pods.
     wait("brokers of the release", Duration::from_secs(BOOT), || client.make_topic("while-back", 1, 3))?;
 

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use super::checks::Findings;
 use super::pvcs;
 use super::quota::{self, Amounts, Quota};
-use crate::apply::look::inventory::{Inventory, is_workload, label, values_of};
+use crate::apply::look::inventory::{claims_by_pod, Inventory, is_workload, label, values_of};
 use crate::apply::look::trials::{Policies, Trial, Verdict};
 use crate::apply::look::{PVC, Snapshot};
 use crate::change::accept::Objection;
@@ -147,10 +147,10 @@ fn new_claims(set: &Value, live: Option<&Value>, old_pods: &[Value], snapshot: &
         return Vec::new();
     }
     // The PVCs of a takeover lack the label by which a snapshot finds them.
-    let mut existing = BTreeSet::from_iter(live.into_iter().flat_map(pvcs::by_pod).flat_map(|(_, claims)| claims));
+    let mut existing = BTreeSet::from_iter(live.into_iter().flat_map(claims_by_pod).flat_map(|(_, claims)| claims));
     let mounted = old_pods.iter().flat_map(pod::disks).filter_map(|disk| disk.claim);
     existing.extend(snapshot.claims.iter().map(pod::name).chain(mounted).map(str::to_owned));
-    let needed = pvcs::by_pod(set).into_iter().flat_map(|(_, claims)| claims.into_iter().zip(templates()));
+    let needed = claims_by_pod(set).into_iter().flat_map(|(_, claims)| claims.into_iter().zip(templates()));
     needed.filter(|(name, _)| !existing.contains(name)).map(|(_, template)| template.clone()).collect()
 }
 

@@ -18,7 +18,7 @@ use super::pvcs;
 use super::rolling::{hazard_objection, restarted};
 use crate::apply::look::Snapshot;
 use crate::apply::look::facts::{Facts, is_url};
-use crate::apply::look::inventory::{carried, is_node_set, values_of};
+use crate::apply::look::inventory::{claims_by_pod, carried, is_node_set, values_of};
 use crate::apply::{Error, Result, shortened};
 use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
@@ -91,7 +91,7 @@ impl StoppingPod {
             required: required.clone(),
             is_node: manifest.map_or(is_node_set(live), |manifest| is_node_set(&manifest.value)),
         };
-        pvcs::by_pod(live).into_iter().map(pod).collect()
+        claims_by_pod(live).into_iter().map(pod).collect()
     }
 
     pub fn is(&self, pod: &Value) -> bool {

@@ -14,6 +14,7 @@ use crate::cluster::ObjectRef;
 use crate::emit::report::DiffFormat;
 use crate::observe::live::Workload;
 use crate::observe::roll::batch_size;
+use crate::plan::format::Action;
 use crate::plan::of_id;
 
 pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<String> {
@@ -28,6 +29,15 @@ pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<
             // What is deleted is shown in full.
             let shown = if status == Status::Removed && is_first { listed(&names) } else { shortened(&names) };
             lines.extend(names.first().map(|_| format!("  {word}: {shown}")));
+        }
+    }
+    for action in &stage.edge.actions {
+        if let Action::Delete { objects } = action {
+            let steps::Leftovers { deleted, kept } = steps::leftovers(objects, situation);
+            if !deleted.is_empty() {
+                lines.push(format!("  delete: {}", listed(&deleted)));
+            }
+            lines.extend(steps::kept_line(&kept));
         }
     }
     lines.extend(undone_edits(situation));

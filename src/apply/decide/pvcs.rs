@@ -1,4 +1,7 @@
-//! The PVCs of nodes that no pod uses.
+//! Which PVCs belong to a platform, and which of them no pod uses.
+//!
+//! The StatefulSets of a chart keep their selectors, so their PVCs lack the platform's label. Each run adds it, and the rollback of a
+//! takeover removes it.
 //!
 //! After an uninstall, nothing shows which PVCs had partitions. So each stage marks those that the running platform does without,
 //! and a new installation objects to the other PVCs that it would leave behind.
@@ -11,37 +14,54 @@ use serde_json::{Value, json};
 use super::Step;
 use crate::apply::listed;
 use crate::apply::look::Snapshot;
-use crate::apply::look::inventory::{is_node_set, is_of_nodes, is_workload, label, values_of};
+use crate::apply::look::inventory::{claims_by_pod, is_node_set, is_of_nodes, is_workload, label, values_of};
 use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
 use crate::cluster::ObjectRef;
-use crate::manifest::Object;
+use crate::manifest::{Object, labels_at, selects};
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::pod;
+use crate::observe::rollout::pods_of;
 
 const UNUSED: &str = "cpgen.dev/unused";
 
-/// Returns each pod of a StatefulSet with its PVCs. The pods of a Deployment are one entry, with its name.
-pub fn by_pod(workload: &Value) -> Vec<(String, Vec<String>)> {
-    let (name, spec) = (pod::name(workload), &workload["spec"]);
-    let volumes = items(&spec["template"]["spec"], "volumes");
-    let shared = Vec::from_iter(
-        volumes.filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str()).map(str::to_owned),
-    );
-    if workload["kind"] != "StatefulSet" {
-        return vec![(name.to_owned(), shared)];
-    }
-    let first = spec["ordinals"]["start"].as_u64().unwrap_or(0);
-    let of_pod = |ordinal: u64| {
-        let own = items(spec, "volumeClaimTemplates").map(|claim| format!("{}-{name}-{ordinal}", pod::name(claim)));
-        (format!("{name}-{ordinal}"), own.chain(shared.iter().cloned()).collect())
+/// True if a PVC has a name that this StatefulSet gives. Somebody else's can have it too.
+pub fn is_named_by(claim: &Value, set: &Value) -> bool {
+    let Some((stem, ordinal)) = pod::name(claim).rsplit_once('-') else { return false };
+    let mut templates = items(&set["spec"], "volumeClaimTemplates");
+    ordinal.parse::<u32>().is_ok() && templates.any(|template| stem == format!("{}-{}", pod::name(template), pod::name(set)))
+}
+
+/// Returns the platform's StatefulSet that has created a PVC without the label, or whose pod mounts it.
+pub fn stateful_set_of<'s>(claim: &Value, snapshot: &'s Snapshot) -> Option<&'s Value> {
+    let has_created = |set: &Value| {
+        labels_at(set, "/spec/selector/matchLabels").is_some_and(|selector| selects(selector, labels_at(claim, "/metadata/labels")))
     };
-    (first..first.saturating_add(spec["replicas"].as_u64().unwrap_or(1))).map(of_pod).collect()
+    let mounts = |set: &Value| pods_of(set, &snapshot.pods).into_iter().flat_map(pod::claims).any(|name| name == pod::name(claim));
+    snapshot.workloads().find(|set| is_named_by(claim, set) && (has_created(set) || mounts(set)))
+}
+
+/// Returns the step that labels the platform's PVCs, and takes the label from those of the workloads that go back to a chart.
+pub fn labels(snapshot: &Snapshot, returned: &[&Value]) -> Step {
+    const COMPONENT: &str = "app.kubernetes.io/name";
+    let patch = |claim: &Value| {
+        let is_returned = returned.iter().any(|set| is_named_by(claim, set));
+        let labels = match label(claim, PLATFORM_LABEL) {
+            Some(platform) if is_returned && platform == snapshot.platform => json!({ PLATFORM_LABEL: null }),
+            None if !is_returned => {
+                let component = label(stateful_set_of(claim, snapshot)?, COMPONENT);
+                json!({ PLATFORM_LABEL: snapshot.platform, COMPONENT: label(claim, COMPONENT).or(component) })
+            }
+            _ => return None,
+        };
+        Some((ObjectRef::of(claim), json!({ "metadata": { "labels": labels } })))
+    };
+    Step::Mark(snapshot.claims.iter().filter_map(patch).collect())
 }
 
 /// Iterates over the PVCs of the platform's nodes, each with whether a pod of `objects` uses it.
 fn of_nodes<'s, 'v>(snapshot: &'s Snapshot, objects: impl Iterator<Item = &'v Value>) -> Vec<(&'s Value, bool)> {
-    let pods = objects.filter(|object| is_workload(object)).flat_map(by_pod);
+    let pods = objects.filter(|object| is_workload(object)).flat_map(claims_by_pod);
     let used: BTreeSet<String> = pods.flat_map(|(_, claims)| claims).collect();
     // One with an owner goes with it.
     let is_own = |claim: &&Value| {
@@ -60,7 +80,7 @@ fn step<'v>(claims: impl Iterator<Item = (&'v Value, bool)>) -> Step {
     let patch = |(claim, is_used): (&Value, bool)| {
         (ObjectRef::of(claim), json!({ "metadata": { "annotations": { UNUSED: (!is_used).then_some("true") } } }))
     };
-    Step::MarkPvcs(claims.filter(|(claim, is_used)| is_marked(claim) == *is_used).map(patch).collect())
+    Step::Mark(claims.filter(|(claim, is_used)| is_marked(claim) == *is_used).map(patch).collect())
 }
 
 /// Returns the step that marks exactly the PVCs that `objects` do not use.

@@ -121,10 +121,13 @@ impl StageRun {
         has_backup(self.wanted()) && !has_backup(self.previous())
     }
 
-    /// True if it leads to an object of this name that is another program's, as the rollback of a takeover does.
+    /// Returns the objects of another program that it leads to, as the rollback of a takeover does.
+    pub fn returned(&self) -> Vec<&Value> {
+        values_of(self.wanted()).filter(|object| self.is_rollback && label(object, PLATFORM_LABEL).is_none()).collect()
+    }
+
     pub fn hands_back(&self, name: &ObjectRef) -> bool {
-        let is_foreign = |object: &&Value| label(object, PLATFORM_LABEL).is_none();
-        self.is_rollback && values_of(self.wanted()).filter(is_foreign).any(|object| ObjectRef::of(object) == *name)
+        self.is_rollback && self.returned().iter().any(|object| ObjectRef::of(object) == *name)
     }
 }
 
@@ -212,7 +215,11 @@ fn at(plan: &LoadedPlan, progress: &Progress, folder: &str, state: State) -> Opt
     let stages = &plan.plan.stages[..plan.plan.position(folder).map_or(0, |position| position + 1)];
     let can_roll_back = stages.last().is_some_and(|stage| !stage.rollback.edges().is_empty());
     let has_moved = progress.has_moved || stages.iter().any(|stage| stage.moves_data);
-    Some(Progress { folder: folder.to_owned(), state, can_roll_back, has_moved, ..progress.clone() })
+    let awaited_acceptance = match plan.plan.stages.get(stages.len()) {
+        Some(next @ Stage { rollback: Rollback::None { .. }, .. }) if state == State::Complete => next.name().to_owned(),
+        _ => String::new(),
+    };
+    Some(Progress { folder: folder.to_owned(), state, can_roll_back, has_moved, awaited_acceptance, ..progress.clone() })
 }
 
 /// Returns the stages that remain, or the one that is named. Without `expects_start`, the cluster may differ from the start.
@@ -332,5 +339,15 @@ pub fn back(loaded: &LoadedPlan, progress: &Progress, position: Position, only: 
         }
         (position, state) = (position.filter(|_| only.is_none()), State::Complete);
     }
+    if route.tasks.len() > 1 {
+        let lines = String::from_iter(route.stages().map(overview_line));
+        route.introduction = format!("{}\nthe rollback has these steps:{lines}", route.introduction).trim_start().to_owned();
+    }
     Ok(route)
+}
+
+fn overview_line(StageRun { from, edge, .. }: &StageRun) -> String {
+    let restarts = Vec::from_iter(edge.restarts.iter().map(|restart| format!("{} ({})", restart.workload, restart.course)));
+    let restarts = if restarts.is_empty() { "none".to_owned() } else { restarts.join(", ") };
+    format!("\n  {from} to {}\n    restarts: {restarts}", edge.folder)
 }

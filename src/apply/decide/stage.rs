@@ -110,6 +110,7 @@ fn steps_of(
     ownership.rendered.extend(known.iter().cloned());
     ownership.trusts_labels = false;
     all.extend([steps::rehearsal(situation, &record.recreated), begin, save(record)]);
+    all.push(pvcs::labels(inventory.snapshot, &stage.returned()));
 
     // A repair comes first: the Job needs Kafka.
     if inventory.own().filter(|object| is_node_set(object)).all(is_up) {
@@ -133,6 +134,7 @@ fn steps_of(
         all.push(pvcs::marks(inventory.snapshot, staying()));
     }
     all.push(Step::Verify);
+    all.extend(steps::return_to_helm(situation));
     record.recreated.clear();
 
     // The folders of older versions lack the values at their start.

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::objections::{Situation, jobs_without_return};
 use super::rolling::{Targets, holds, lacks_claim};
-use crate::apply::look::fields::{Manifests, is_applied, prepared, successor};
+use crate::apply::look::fields::{Manifests, is_applied, owned_by_helm, prepared, successor};
 use crate::apply::look::inventory::{is_deleted, is_node_set, is_protected, is_workload, label, values_of};
 use crate::apply::store::record::Record;
 use crate::apply::{Error, Result, listed};
@@ -52,8 +52,8 @@ pub enum Step {
     /// Runs a Job that is no part of the platform, and removes its objects again.
     RunAside(ObjectRef, Vec<Value>),
     PatchPvcs(Vec<ObjectRef>, Value),
-    /// Merges a patch into each PVC, if the user may.
-    MarkPvcs(Vec<(ObjectRef, Value)>),
+    /// Merges a patch into each object, if the user may.
+    Mark(Vec<(ObjectRef, Value)>),
     /// Deletes objects, and waits until they are gone.
     Remove(Vec<ObjectRef>, Cascade),
     /// Deletes objects, and sees that Kubernetes has begun with it.
@@ -92,7 +92,7 @@ impl Step {
             | Step::Release(objects)
             | Step::AnnounceStop(objects)
             | Step::WaitUntilGone(objects) => objects.is_empty(),
-            Step::MarkPvcs(patches) | Step::Hold(patches) => patches.is_empty(),
+            Step::Mark(patches) | Step::Hold(patches) => patches.is_empty(),
             Step::Roll { targets: Targets::Held(sets), .. } => sets.is_empty(),
             _ => false,
         }
@@ -206,6 +206,34 @@ pub fn handovers(situation: &Situation) -> Vec<Step> {
         inventory.autoscaled.contains(name) || name.is_workload() && manifest["spec"].get("replicas").is_none()
     });
     BTreeMap::from_iter(changing(situation).chain(autoscaled)).into_iter().filter_map(handover).collect()
+}
+
+/// Returns the step that ends the rollback of a takeover. Helm 4 refuses to change a field that another manager owns.
+pub fn return_to_helm(Situation { stage, inventory, .. }: &Situation) -> Option<Step> {
+    let returned = stage.returned();
+    let patch = |manifest: &&Value| {
+        let name = ObjectRef::of(manifest);
+        let patch = owned_by_helm(inventory.get(&name).unwrap_or(manifest), manifest, &inventory.mode);
+        (name, patch)
+    };
+    (returned.len() == stage.wanted().len()).then(|| Step::Mark(returned.iter().map(patch).collect()))
+}
+
+/// The objects of a chart that an [`Action::Delete`] finds.
+pub struct Leftovers {
+    pub deleted: Vec<ObjectRef>,
+    /// They have a keep annotation, and the stage renders no successor.
+    pub kept: Vec<ObjectRef>,
+}
+
+pub fn leftovers(names: &[ObjectRef], Situation { inventory, replacements, .. }: &Situation) -> Leftovers {
+    // An earlier run may have made cpgen's own object of that name.
+    let is_left = |name: &&ObjectRef| {
+        inventory.snapshot.find(name).is_some() && (inventory.is_foreign(name) || inventory.get(name).is_none())
+    };
+    let is_kept = |name: &ObjectRef| inventory.snapshot.find(name).is_some_and(is_protected) && !replacements.contains(name);
+    let (kept, deleted) = names.iter().filter(is_left).cloned().partition(is_kept);
+    Leftovers { deleted, kept }
 }
 
 /// Returns the StatefulSets that the stage creates again. `recorded` has those that a killed run may have deleted already.
@@ -323,13 +351,7 @@ pub fn of_action(
         Action::PatchPvcs { names, patch } => vec![Step::PatchPvcs(pvcs(names), patch.clone())],
         Action::OrphanStatefulSet { name } => orphan(&[ObjectRef::stateful_set(name)]),
         Action::TakeOver { objects, .. } => orphan(objects),
-        Action::Delete { objects } => {
-            // An earlier run may have made cpgen's own object of that name.
-            let is_left = |name: &&ObjectRef| {
-                inventory.snapshot.find(name).is_some() && (inventory.is_foreign(name) || inventory.get(name).is_none())
-            };
-            removal(objects.iter().filter(is_left).cloned().collect(), Cascade::Background)
-        }
+        Action::Delete { objects } => removal(leftovers(objects, situation).deleted, Cascade::Background),
         Action::Apply { .. } if situation.is_job_in_charge() => Vec::new(),
         Action::Apply { except } => {
             let later: Vec<&str> = except.iter().map(String::as_str).chain(postponed).collect();

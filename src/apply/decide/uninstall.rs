@@ -16,7 +16,7 @@ use super::interference::{Effect, deletion};
 use super::rolling::hazard_objection;
 use super::steps::kept_line;
 use super::{Decision, Standing, Step, objections, pvcs};
-use crate::apply::look::inventory::{Inventory, Ownership, is_protected, label};
+use crate::apply::look::inventory::{Inventory, Ownership, claims_by_pod, is_protected, label};
 use crate::apply::look::{Snapshot, absence, secrets_of};
 use crate::apply::store::record::Record;
 use crate::apply::{Error, Result, listed, shortened};
@@ -101,9 +101,9 @@ impl<'s> Removal<'s> {
                 || objects.iter().filter(|object| object["spec"]["template"].is_object()).any(is_selected)
         };
         let pods = snapshot.pods.iter().filter(goes).collect();
-        let in_use = kept.iter().filter(|object| object["kind"] == "StatefulSet").flat_map(|set| pvcs::by_pod(set));
+        let in_use = kept.iter().filter(|object| object["kind"] == "StatefulSet").flat_map(|set| claims_by_pod(set));
         let in_use: BTreeSet<String> = in_use.flat_map(|(_, claims)| claims).collect();
-        let own_claims = snapshot.claims.iter().filter(|claim| is_own_claim(claim, &snapshot.platform, &all));
+        let own_claims = snapshot.claims.iter().filter(|claim| is_own_claim(claim, snapshot));
         let (deleted_claims, staying_claims): (Vec<&Value>, Vec<&Value>) =
             own_claims.partition(|claim| deletes_pvcs && !is_protected(claim) && !in_use.contains(pod::name(claim)));
         kept.extend(staying_claims.iter().filter(|claim| deletes_pvcs && is_protected(claim)));
@@ -121,7 +121,7 @@ impl<'s> Removal<'s> {
         let staying: Vec<&Value> =
             self.snapshot.claims.iter().filter(|claim| !going.contains(pod::name(claim))).collect();
         let secrets = self.snapshot.secrets.as_deref().unwrap_or_default();
-        casualties(&[&self.objects[..], &self.pods].concat(), &staying, secrets, &self.snapshot.platform)
+        casualties(&[&self.objects[..], &self.pods].concat(), &staying, secrets)
     }
 
     fn objections(&self) -> Vec<Objection> {
@@ -153,6 +153,7 @@ impl<'s> Removal<'s> {
             ),
             ("left alone, because cpgen has not applied them", shortened(&self.strangers)),
             ("left alone, because you may not list them", listed(&Vec::from_iter(&snapshot.forbidden))),
+            ("left alone, because nothing shows that these PVCs are the platform's", listed(&names(&similar_claims(snapshot)))),
             ("these PVCs stay", listed(&names(&self.staying_claims))),
             ("these Secrets stay", listed(&Vec::from_iter(secrets))),
         ];
@@ -171,7 +172,7 @@ impl<'s> Removal<'s> {
 
     fn steps(&self) -> Vec<Step> {
         let remove = |objects: &[&Value]| Step::Remove(references(objects), Cascade::Background);
-        let mut steps = vec![pvcs::stale_marks(self.snapshot)];
+        let mut steps = vec![pvcs::labels(self.snapshot, &[]), pvcs::stale_marks(self.snapshot)];
         for wave in Wave::ALL {
             let [objects, pods] = [&self.objects, &self.pods]
                 .map(|all| Vec::from_iter(all.iter().copied().filter(|object| Wave::of(object) == wave)));
@@ -219,19 +220,24 @@ fn is_scale_guard(object: &Value) -> bool {
     object["kind"] == "ConfigMap" && pod::name(object).ends_with("-operations-guard")
 }
 
-/// True if a PVC has the platform's label, or the name that one of its StatefulSets gives.
-fn is_own_claim(claim: &Value, platform: &str, objects: &[&Value]) -> bool {
-    let stem =
-        pod::name(claim).rsplit_once('-').filter(|(_, ordinal)| ordinal.parse::<u32>().is_ok()).map(|(stem, _)| stem);
-    let makes_it = |set: &&Value| {
-        items(&set["spec"], "volumeClaimTemplates")
-            .any(|template| stem == Some(&format!("{}-{}", pod::name(template), pod::name(set))))
+fn is_own_claim(claim: &Value, snapshot: &Snapshot) -> bool {
+    match label(claim, PLATFORM_LABEL) {
+        Some(platform) => platform == snapshot.platform,
+        None => pvcs::stateful_set_of(claim, snapshot).is_some(),
+    }
+}
+
+/// Returns the PVCs that have only a name or the Helm release in common with the platform.
+fn similar_claims(snapshot: &Snapshot) -> Vec<&Value> {
+    let is_similar = |claim: &Value, set: &Value| {
+        pvcs::is_named_by(claim, set) || label(claim, "release").is_some_and(|release| label(set, "release") == Some(release))
     };
-    label(claim, PLATFORM_LABEL).map_or_else(|| objects.iter().any(makes_it), |owner| owner == platform)
+    let others = snapshot.claims.iter().filter(|claim| !is_own_claim(claim, snapshot));
+    others.filter(|claim| snapshot.workloads().any(|set| is_similar(claim, set))).collect()
 }
 
 /// Returns a sentence for each PVC and Secret that Kubernetes would delete with `removed`. Those of `claims` are to stay.
-fn casualties(removed: &[&Value], claims: &[&Value], secrets: &[Outline], platform: &str) -> Vec<String> {
+fn casualties(removed: &[&Value], claims: &[&Value], secrets: &[Outline]) -> Vec<String> {
     let owner = |uid: &str| {
         removed.iter().find(|object| text(object, "/metadata/uid") == uid).map(|object| ObjectRef::of(object))
     };
@@ -239,7 +245,7 @@ fn casualties(removed: &[&Value], claims: &[&Value], secrets: &[Outline], platfo
     for set in
         removed.iter().filter(|set| set["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete")
     {
-        if claims.iter().any(|claim| is_own_claim(claim, platform, &[set])) {
+        if claims.iter().any(|claim| pvcs::is_named_by(claim, set)) {
             sentences.push(format!(
                 "{} has `whenDeleted: Delete`; set its persistentVolumeClaimRetentionPolicy to Retain",
                 ObjectRef::of(set)

@@ -155,7 +155,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
                 names.iter().try_for_each(|name| self.patch_pvc(name, patch))?;
                 waiter.for_pvcs(names)?;
             }
-            Step::MarkPvcs(patches) => {
+            Step::Mark(patches) => {
                 for (name, patch) in patches {
                     mark(self.session, name, patch)?;
                 }
@@ -399,7 +399,7 @@ fn gate(step: &Step) -> Option<Gate<'static>> {
         | Step::CompleteRevision
         | Step::Rehearse { .. }
         | Step::HandOver { .. }
-        | Step::MarkPvcs(_)
+        | Step::Mark(_)
         | Step::Roll { .. }
         | Step::Wait { .. }
         | Step::WaitUntilGone(_) => None,

@@ -193,6 +193,14 @@ pub fn successor(old: &Value, manifests: Manifests, mode: &ApplyMode) -> Value {
     new
 }
 
+/// Returns the patch after which an object looks as if Helm had applied its manifest. Other people keep their fields.
+pub fn owned_by_helm(live: &Value, manifest: &Value, mode: &ApplyMode) -> Value {
+    let is_of_others = |entry: &&Value| !is_applier(entry) && !is_own(entry, mode.manager());
+    let mut entries = Vec::from_iter(items(&live["metadata"], "managedFields").filter(is_of_others).cloned());
+    entries.push(field_sets::entry(manifest, "helm", "Apply"));
+    json!({ "metadata": { "managedFields": entries, "annotations": { LAST_APPLIED: null } } })
+}
+
 /// Returns `managedFields` in which `manager` alone owns all rendered fields. `None` if it does already.
 fn handed_over(live: &Value, manifests: Manifests, manager: &str) -> Option<Vec<Value>> {
     let last_applied = if manifests.before.is_none() { last_applied(live) } else { None };

@@ -88,6 +88,24 @@ pub fn is_of_nodes(object: &Value) -> bool {
     matches!(label(object, "app.kubernetes.io/name"), Some("kafka" | "kraft" | "zookeeper"))
 }
 
+/// Returns each pod of a StatefulSet with its PVCs. The pods of a Deployment are one entry, with its name.
+pub fn claims_by_pod(workload: &Value) -> Vec<(String, Vec<String>)> {
+    let (name, spec) = (text(workload, "/metadata/name"), &workload["spec"]);
+    let volumes = items(&spec["template"]["spec"], "volumes");
+    let shared = Vec::from_iter(
+        volumes.filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str()).map(str::to_owned),
+    );
+    if workload["kind"] != "StatefulSet" {
+        return vec![(name.to_owned(), shared)];
+    }
+    let first = spec["ordinals"]["start"].as_u64().unwrap_or(0);
+    let of_pod = |ordinal: u64| {
+        let own = items(spec, "volumeClaimTemplates").map(|claim| format!("{}-{name}-{ordinal}", text(claim, "/metadata/name")));
+        (format!("{name}-{ordinal}"), own.chain(shared.iter().cloned()).collect())
+    };
+    (first..first.saturating_add(spec["replicas"].as_u64().unwrap_or(1))).map(of_pod).collect()
+}
+
 impl<'o> Inventory<'o> {
     pub fn new(snapshot: &'o Snapshot, ownership: &Ownership, wanted: &[Object]) -> Inventory<'o> {
         let names: BTreeSet<ObjectRef> = values_of(wanted).map(ObjectRef::of).collect();

@@ -110,6 +110,8 @@ impl Connection<'_> {
         }
         snapshot.add(listing.objects, needs.wanted);
         sidecar::conclude(&mut snapshot.objects, &snapshot.pods);
+        let claims_of_chart = unless_forbidden(self.kubectl.get(&self.namespace, &snapshot.unlabelled_claims()))?;
+        snapshot.claims.extend(claims_of_chart.into_iter().flatten());
         // Other people's autoscalers lack the label.
         if snapshot.workloads().any(|workload| !inventory::is_node_set(workload) && !observe::pod::is_watcher(workload))
         {

@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::Connection;
 use super::dry_runs::DryRuns;
 use super::fields::lift_hold;
-use super::inventory::{carried, is_workload, label, values_of};
+use super::inventory::{carried, claims_by_pod, is_workload, label, values_of};
 use crate::cluster::{ObjectRef, Outline};
 use crate::manifest::json::text;
 use crate::manifest::{Object, is_runner};
@@ -92,6 +92,18 @@ impl Snapshot {
     pub fn workloads(&self) -> impl Iterator<Item = &Value> {
         let is_own = |object: &&Value| label(object, PLATFORM_LABEL) == Some(&self.platform) && !is_runner(object);
         self.objects.iter().filter(|object| is_workload(object)).filter(is_own)
+    }
+
+    /// Returns the names of the PVCs that a listing by label may have missed. A PVC gets its labels from the selector of its StatefulSet.
+    pub(super) fn unlabelled_claims(&self) -> Vec<ObjectRef> {
+        let has_chart_selector =
+            |set: &&Value| set["kind"] == "StatefulSet" && set["spec"]["selector"]["matchLabels"][PLATFORM_LABEL].is_null();
+        let used = self.workloads().filter(has_chart_selector).flat_map(claims_by_pod).flat_map(|(_, claims)| claims);
+        let mut names = BTreeSet::from_iter(used);
+        for claim in &self.claims {
+            names.remove(text(claim, "/metadata/name"));
+        }
+        names.iter().map(|name| ObjectRef::pvc(name)).collect()
     }
 
     /// Returns the values that the applied manifests carry.

@@ -81,6 +81,9 @@ pub struct Progress {
     pub has_moved: bool,
     /// True if that stage has a rollback.
     pub can_roll_back: bool,
+    /// The point of no return that follows a complete stage.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub awaited_acceptance: String,
     /// The command that continues it. Older versions leave it empty.
     pub command: String,
     /// True if that command takes `--rollback`. Versions up to 0.3 leave it out.
@@ -180,11 +183,12 @@ impl Record {
         let resume = self.unfinished().map(Progress::resume).unwrap_or_default();
         let rolls_back = self.unfinished().filter(|progress| matches!(progress.state, State::RollingBack(_)));
         let forward = rolls_back.map_or("", |progress| &progress.command);
+        let awaits = self.unfinished().map_or("", |progress| &progress.awaited_acceptance);
         Ok(json!({
             "apiVersion": "v1",
             "kind": "ConfigMap",
             "metadata": { "name": name(platform), "labels": { LABEL: platform } },
-            "data": { "format": format, "stage": stage, "resume": resume, "forward": forward },
+            "data": { "format": format, "stage": stage, "resume": resume, "forward": forward, "awaits": awaits },
             "binaryData": { "record": packed },
         }))
     }

@@ -8,6 +8,8 @@ use serde_json::Value;
 
 use super::quorum::{Quorum, has_pods, silence};
 use super::{Findings, Kind, Layer, Problem, listed};
+use crate::observe::live::Workload;
+use crate::observe::rollout::pods_of;
 use crate::observe::metrics::{IS_ACTIVE, Metrics};
 use crate::observe::read::POD;
 use crate::observe::{Fact, Observation, pod};
@@ -105,10 +107,18 @@ pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Fin
     let [under_replicated, under_min_isr, moving] =
         ["underreplicatedpartitions", "underminisrpartitioncount", "reassigningpartitions"].map(&mut of_brokers);
 
+    // A pod may be missing, or still be that of a chart.
+    let lacks_pods = |set: &&Value| {
+        let ready = pods_of(set, &observation.pods).into_iter().filter(|pod| pod::is_ready(pod)).count();
+        pod::component(set) == "kafka" && (ready as u64) < Workload(set).wanted_replicas()
+    };
     let cause = match (down.is_empty(), of_leader("fencedbrokercount")) {
         (false, _) => format!("down: {}", listed(&down)),
         (true, Some(fenced @ 1..)) => format!("the controller does not hear from {}", counted(fenced, "broker")),
-        (true, _) => "all brokers run, so a replica is slow, or its disk has failed".to_owned(),
+        (true, _) => match observation.workloads().find(lacks_pods) {
+            Some(set) => format!("not all pods of {} run", pod::name(set)),
+            None => "all brokers run, so a replica is slow, or its disk has failed".to_owned(),
+        },
     };
     for (count, kind, text, alert) in [
         (&offline, Kind::OfflinePartitions, "offline, so nobody can read or write there", "KafkaPartitionsOffline"),

@@ -198,16 +198,18 @@ fn progress(observation: &Observation, findings: &mut Findings) -> (Fact<Option<
     if let (Fact::Known(Some(stage)), Fact::Known(None)) = (&stage, &lock) {
         let stored = observation.stored_record();
         let (resume, forward) = (stored.and_then(record::resume), stored.and_then(record::forward));
-        let warning = Problem::new(
-            Kind::UnfinishedPlan,
-            stage,
-            "this stage is unfinished, and no `cpgen apply` is working on it",
-        );
-        let fix = match forward {
-            Some(forward) => {
+        let awaited = stored.and_then(record::awaited_acceptance);
+        let text = match awaited {
+            Some(_) => "this stage is complete, and the plan waits before a point of no return",
+            None => "this stage is unfinished, and no `cpgen apply` is working on it",
+        };
+        let warning = Problem::new(Kind::UnfinishedPlan, stage, text);
+        let fix = match (forward, awaited) {
+            (Some(forward), _) => {
                 &format!("Finish the rollback. If the older version does not start, go forward again: `{forward}`.")
             }
-            None => "Run the `cpgen apply` that began the plan again, with the same values or folder.",
+            (_, Some(name)) => &format!("When you are sure that you need no rollback, apply again with `--accept {name}`."),
+            (None, None) => "Run the `cpgen apply` that began the plan again, with the same values or folder.",
         };
         let Observation { platform, namespace, .. } = observation;
         let look = format!("kubectl describe -n {namespace} configmap {}", record::name(platform));

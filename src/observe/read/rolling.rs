@@ -94,12 +94,9 @@ fn add_claims(kubectl: &dyn Kubectl, observation: &mut Observation) -> Result<()
 /// Lets a server of a chart ask all servers, because the chart's brokers are not entered.
 fn ask_foreign_zookeeper(kubectl: &dyn Kubectl, observation: &mut Observation) {
     let servers = observation.servers().filter(|pod| pod::is_running(pod));
-    let servers = Vec::from_iter(servers.filter_map(|pod| Some((pod, roll::foreign_zookeeper(pod)?))));
-    let Some((first, container)) = servers.iter().min_by_key(|(pod, _)| !pod::is_ready(pod)) else { return };
-    // In the pods of cp-helm-charts, an exporter comes first.
-    let mut asking = (*first).clone();
-    asking["spec"]["containers"] = Value::from([(*container).clone()]);
-    let tasks = servers.iter().map(|(pod, _)| format!("zookeeper {} {} {CLIENT_PORT}", pod::name(pod), Pod(pod).ip()));
+    let servers = Vec::from_iter(servers.filter(|pod| roll::foreign_zookeeper(pod).is_some()));
+    let Some(asking) = servers.iter().copied().min_by_key(|pod| !pod::is_ready(pod)).cloned() else { return };
+    let tasks = servers.iter().map(|pod| format!("zookeeper {} {} {CLIENT_PORT}", pod::name(pod), Pod(pod).ip()));
     let tasks = tasks.collect();
     ask(kubectl, observation, &asking, tasks);
 }

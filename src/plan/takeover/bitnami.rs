@@ -4,7 +4,7 @@ use kube_verdict::pod::items;
 use kube_verdict::source::{Finding, Findings};
 use serde_json::{Value, json};
 
-use super::{START, TITLE, adopt, careful, finish, is_in_the_way, overlap, settings};
+use super::{HELM_4, START, TITLE, adopt, careful, finish, is_in_the_way, overlap, settings};
 use crate::manifest::{Object, ObjectRef};
 use crate::model::part::format::in_namespace;
 use crate::model::part::listener::Listener;
@@ -42,11 +42,11 @@ pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Resu
     let sets: Vec<&str> = target.platform.cluster.pools.iter().map(|pool| pool.stateful_set.as_str()).collect();
     let back = format!(
         "Run `kubectl delete statefulset{here} {} --cascade=orphan`, and then `helm upgrade` with the chart and the values of the \
-         release. It replaces the new pods one at a time.",
+         release. {HELM_4} Helm replaces the new pods one at a time.",
         sets.join(" ")
     );
 
-    let mut careful = careful(new);
+    let mut careful = careful(&target);
     careful.set(&["kafka", "formatDisks"], false);
     let middle = State::of(careful.clone(), PLAIN, request, &mut Findings::default())?;
     let taken_first = overlap(&release.objects, middle.checked.objects()).0;
@@ -56,7 +56,8 @@ pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Resu
     let (mut untaken, mut left) = overlap(&release.objects, target.checked.objects());
     untaken.retain(|name| !taken_first.contains(name));
     left.retain(is_in_the_way);
-    draft.push(Step { back: Back::ByHand(back), ..finish(&release.name, &here, untaken, left) }, new.clone())?;
+    let unused = release.objects.iter().filter(|object| left.contains(&ObjectRef::of(object))).collect();
+    draft.push(Step { back: Back::ByHand(back), ..finish(&release.name, &here, untaken, unused) }, new.clone())?;
     draft.finish(
         TITLE,
         "PVCs, node ids, the cluster id, addresses and passwords stay. Stop whatever syncs the release first.",

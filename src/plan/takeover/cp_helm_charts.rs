@@ -9,12 +9,12 @@ use kube_verdict::pod::items;
 use kube_verdict::source::{Finding, Findings, counted};
 use serde_json::{Value, json};
 
-use super::{START, TITLE, adopt, careful, finish, overlap, settings};
+use super::{HELM_4, START, TITLE, adopt, careful, finish, overlap, settings};
 use crate::manifest::json::text;
 use crate::manifest::{Object, ObjectRef, is_workload, labels_at, selects};
 use crate::model::component::zookeeper::CLIENT_PORT;
 use crate::model::part::format::in_namespace;
-use crate::model::part::image::Image;
+use crate::model::part::image::{Image, RETIRED};
 use crate::model::part::lines::{BRIDGE, Feature, Line};
 use crate::model::part::version::minor;
 use crate::model::task::{Planned, Task};
@@ -47,7 +47,7 @@ pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Resu
     check_workloads(release, &target)?;
     draft.start_from(release.objects.clone(), Step::new("release", "", START));
 
-    let mut careful = careful(new);
+    let mut careful = careful(&target);
     let mut about =
         if target.values.kafka.enabled { REPLACE } else { "The workloads get the pods of cpgen." }.to_owned();
     if target.values.kafka.enabled && !target.program_version().has(Feature::OperationClients) {
@@ -79,7 +79,7 @@ pub(crate) fn takeover(release: &Release, new: &Side, request: &Request) -> Resu
 }
 
 /// Returns those of the chart's ConfigMaps and PDBs that serve neither a workload that stays, nor the platform.
-fn unused<'r>(left: impl Iterator<Item = &'r Value>, staying: &[&Value], rendered: &[Object]) -> Vec<ObjectRef> {
+fn unused<'r>(left: impl Iterator<Item = &'r Value>, staying: &[&Value], rendered: &[Object]) -> Vec<&'r Value> {
     let theirs = staying.iter().map(|&workload| Object { template: String::new(), value: workload.clone() });
     let needed: Vec<Requirement> = referenced(rendered).chain(referenced(&Vec::from_iter(theirs))).collect();
     let is_unused = |object: &&Value| match text(object, "/kind") {
@@ -89,7 +89,7 @@ fn unused<'r>(left: impl Iterator<Item = &'r Value>, staying: &[&Value], rendere
         }),
         _ => false,
     };
-    left.filter(is_unused).map(ObjectRef::of).collect()
+    left.filter(is_unused).collect()
 }
 
 impl Release {
@@ -180,6 +180,10 @@ fn give_jobs_new_clients(target: &State, side: &mut Side) {
     // Jobs would inherit the image of the brokers, which was built for their version.
     if target.values.provisioning.image == Image::default() && target.values.kafka.image != Image::default() {
         side.set(&["provisioning", "image", "tag"], BRIDGE);
+        // These brokers need no licence, although the values say `enterprise`.
+        if let Some(registry) = target.values.kafka.image.repository.0.strip_suffix(RETIRED) {
+            side.set(&["provisioning", "image", "repository"], format!("{registry}cp-kafka"));
+        }
     }
 }
 
@@ -255,7 +259,7 @@ fn way_back(release: &Release, state: &State, shared: &[ObjectRef], here: &str) 
         return Back::ByHand(format!(
             "{} has a password, so the plan keeps no copy of the release. Delete the StatefulSets and Deployments with `kubectl \
              delete{here} --cascade=orphan`, and run `helm upgrade` with the chart, its values and `cp-kafka.updateStrategy=OnDelete`. \
-             Then delete one broker after another, each when no partition is under-replicated.",
+             {HELM_4} Then delete one broker after another, each when no partition is under-replicated.",
             ObjectRef::of(object)
         ));
     }

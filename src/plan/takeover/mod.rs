@@ -13,30 +13,29 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::Side;
+use super::draft::State;
 use super::format::Action;
 use super::step::{Actions, Step};
-use crate::manifest::{Object, ObjectRef};
+use crate::manifest::{Object, ObjectRef, is_kept};
+use crate::model::Metadata;
 
 const BUDGET: &str = "poddisruptionbudget";
+/// Helm 4 applies on the server, which refuses to overwrite the fields that cpgen has set.
+const HELM_4: &str = "With Helm 4, add `--server-side=false`.";
 const TITLE: &str = "Take over a release";
 const START: &str = "The release before the first stage. Its manifests are Helm's, so this folder has none.";
 
 /// Returns the values while old and new pods run side by side.
-fn careful(new: &Side) -> Side {
-    let mut careful = new.clone();
+fn careful(target: &State) -> Side {
+    let mut careful = Side::clone(&target.side);
     // The old pods lack the label by which a NetworkPolicy knows the platform.
     careful.set(&["security", "networkPolicies"], false);
-    for section in ["kafka", "kraft", "zookeeper"].into_iter().filter(|section| is_used(new, section)) {
+    let quorum = if target.platform.metadata == Metadata::Zookeeper { "zookeeper" } else { "kraft" };
+    for section in ["kafka", quorum] {
         careful.set(&[section, "rollout", "strategy"], "OnDelete");
         careful.set(&[section, "networkPolicy", "enabled"], false);
     }
     careful
-}
-
-/// A platform has either controllers or ZooKeeper.
-fn is_used(side: &Side, section: &str) -> bool {
-    let has_zookeeper = side.tree.get(&["platform", "metadata"]).is_some_and(|store| store.to_json() == "zookeeper");
-    section == "kafka" || has_zookeeper == (section == "zookeeper")
 }
 
 /// Returns the names of the release's objects that are among `rendered`, and those of the others.
@@ -53,8 +52,9 @@ fn adopt(objects: Vec<ObjectRef>, revisions: BTreeMap<ObjectRef, String>) -> Vec
     [Action::TakeOver { objects, revisions }].into_iter().chain(replace).collect()
 }
 
-/// Returns the last stage. It adopts the objects that are `untaken`, and deletes those in `deleted`.
-fn finish(release: &str, here: &str, untaken: Vec<ObjectRef>, deleted: Vec<ObjectRef>) -> Step {
+/// Returns the last stage. It adopts the objects that are `untaken`, and deletes the `unused` ones without a keep annotation.
+fn finish(release: &str, here: &str, untaken: Vec<ObjectRef>, unused: Vec<&Value>) -> Step {
+    let deleted = unused.into_iter().filter(|object| !is_kept(object)).map(ObjectRef::of).collect();
     let about = format!(
         "The StatefulSets get rolling updates, and the NetworkPolicies and the disruption budget are cpgen's. **Then make Helm \
          forget the release**, because `helm uninstall` would delete the brokers: `kubectl delete secret{here} -l owner=helm,name={release}`"

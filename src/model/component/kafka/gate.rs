@@ -108,6 +108,7 @@ fn turn(context: &Context, pool: &Pool) -> Turn {
 pub fn check(context: &Context, findings: &mut Findings) {
     check_hold(context, findings);
     check_order(context, findings);
+    check_timeout(context, findings);
     let gate = &context.values.kafka.roll_gate;
     let holds = gate.enabled && gate.hold_seconds.0 > 0 && gate.pool_hold_seconds.0 > 0;
     if context.facts.cluster.has_named_pools() && !holds {
@@ -127,6 +128,22 @@ fn may_miss_turn(context: &Context, pool: &Pool) -> bool {
     let Turn { turns, quiet_seconds, .. } = turn(context, pool);
     let limit = hook_seconds(notice, pool.workload.termination_grace_period_seconds.0);
     !pool.nodes.is_empty() && turns > 1 && limit < quiet_seconds + turns * TURN_SECONDS
+}
+
+/// Reports a timeout that is meant for one roll, such as a takeover.
+fn check_timeout(context: &Context, findings: &mut Findings) {
+    let kafka = &context.values.kafka;
+    if kafka.roll_gate.enabled
+        && let Some(Seconds(seconds)) = kafka.roll_gate.give_up_after_seconds
+    {
+        let sentence = format!(
+            "a restarted broker becomes Ready after {seconds} s even if its replicas are behind, so a drain can stop the next one"
+        );
+        let is_ordered = kafka.rollout.pod_management == PodManagement::OrderedReady;
+        let order = if is_ordered { " and kafka.rollout.podManagement" } else { "" };
+        let fix = format!("after the takeover or the roll that needs it, remove kafka.rollGate.giveUpAfterSeconds{order}");
+        context.warning(findings, "gate-timeout", &["kafka", "rollGate", "giveUpAfterSeconds"], sentence, fix);
+    }
 }
 
 /// Seconds that a broker needs after the wait to hand over its partitions and close its logs.
@@ -157,7 +174,7 @@ fn check_order(context: &Context, findings: &mut Findings) {
         context.error(findings, "ordered-quorum", &["kafka", "rollout", "podManagement"], sentence, fix);
     } else if is_ordered && waits && pools().next().is_some() {
         let sentence = "the first broker waits for replicas on brokers that start only when it is ready";
-        let fix = "set kafka.rollGate.giveUpAfterSeconds, or remove it: `Parallel` is the default";
+        let fix = "remove it: `Parallel` is the default, and `cpgen apply` changes a running platform to it";
         context.error(findings, "ordered-gate", &["kafka", "rollout", "podManagement"], sentence, fix);
     }
 }
