@@ -58,6 +58,8 @@ pub(crate) struct Setting {
     pub properties: IndexMap<String, u64>,
     pub old: String,
     pub wanted: String,
+    /// True if case and order matter.
+    pub exact: bool,
 }
 
 /// What a Job does for a mirror. The program gets it as JSON.

@@ -109,15 +109,16 @@ fn rendered(state: &State, pool: &Pool, node: &Node) -> Properties {
 }
 
 /// Returns the sentence of the risk, if a setting changes.
-fn difference(Setting { properties, old, wanted, .. }: &Setting) -> Option<String> {
+fn difference(Setting { properties, old, wanted, exact, .. }: &Setting) -> Option<String> {
     let is_off = |value: &str| ["", "false", "none"].iter().any(|word| value.eq_ignore_ascii_case(word));
     let may_be_same = |hidden: &str, other: &str| hidden == HIDDEN && !other.is_empty();
     // A listener that nobody serves any more lets nobody in.
     let has_same_protocols = properties.contains_key(PROTOCOLS)
         && wanted.split(',').all(|listener| old.split(',').any(|other| other.eq_ignore_ascii_case(listener)));
-    if old.eq_ignore_ascii_case(wanted)
+    let is_respelled = old.eq_ignore_ascii_case(wanted) || is_off(old) && is_off(wanted);
+    if old == wanted
+        || is_respelled && !exact
         || has_same_protocols
-        || is_off(old) && is_off(wanted)
         || may_be_same(old, wanted)
         || may_be_same(wanted, old)
     {
@@ -199,7 +200,8 @@ impl Sides<'_> {
         let properties: IndexMap<String, u64> =
             properties.into_iter().map(|(name, factor)| (name.to_owned(), factor)).collect();
         let [old, wanted] = [self.old, self.new].map(|side| self.effective(side, &properties));
-        Setting { risk, properties, old, wanted }
+        let exact = properties.keys().any(|name| is_exact(name));
+        Setting { risk, properties, old, wanted, exact }
     }
 
     /// Returns the value of the first property that is set, or else Kafka's default of the last one.
@@ -212,8 +214,26 @@ impl Sides<'_> {
                 .filter(|(name, _)| !name.starts_with("listener.name.") && !OF_AUTHORIZER.contains(&name.as_str()))?;
             Some((find(Server::Broker, self.version, name)?.default?, *factor))
         };
-        set.or_else(default).map(|(value, factor)| canonical(value, factor)).unwrap_or_default()
+        let Some((value, factor)) = set.or_else(default) else { return String::new() };
+        if properties.contains_key("super.users") {
+            // A comma is part of a principal's name.
+            sorted(value, &[';'])
+        } else if properties.keys().any(|name| is_exact(name)) {
+            value.trim().to_owned()
+        } else {
+            canonical(value, factor)
+        }
     }
+}
+
+/// True if Kafka minds the case of a property's value, and the order of what stands between its commas.
+fn is_exact(property: &str) -> bool {
+    ["super.users", ".rules", ".class", ".class.name", RACK].iter().any(|end| property.ends_with(end))
+}
+
+fn sorted(list: &str, separators: &[char]) -> String {
+    let items: BTreeSet<&str> = list.split(separators).map(str::trim).filter(|item| !item.is_empty()).collect();
+    Vec::from_iter(items).join(&separators[0].to_string())
 }
 
 /// Returns a number in its smallest unit, or a list in order. The Job writes values in the same way.
@@ -221,10 +241,6 @@ fn canonical(value: &str, factor: u64) -> String {
     match value.trim().parse::<i64>() {
         Ok(number) if number < 0 => number.to_string(),
         Ok(number) => (i128::from(number) * i128::from(factor)).to_string(),
-        Err(_) => {
-            let items: BTreeSet<&str> =
-                value.split([',', ';']).map(str::trim).filter(|item| !item.is_empty()).collect();
-            Vec::from_iter(items).join(",")
-        }
+        Err(_) => sorted(value, &[',', ';']),
     }
 }

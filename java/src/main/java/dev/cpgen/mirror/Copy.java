@@ -1,5 +1,6 @@
 package dev.cpgen.mirror;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +36,23 @@ final class Copy {
         partitions.forEach(one -> next.put(one, syncs.containsKey(one) ? syncs.get(one).source + 1 : 0));
         // End offsets do not tell, because markers and aborted records have offsets too.
         source.records().first(next).forEach((partition, record) -> uncopied.put(partition, record.offset()));
+    }
+
+    /**
+     * Like {@link #uncopied}, and it also asks the connector. A sync can lie beyond a record that the copy has refused, and the offset
+     * of the connector cannot.
+     */
+    Map<TopicPartition, Long> unconfirmed(Connectors connectors) throws IOException, InterruptedException {
+        Map<TopicPartition, Long> next = new HashMap<>();
+        connectors
+                .offsets()
+                .ifPresent(done -> syncs.forEach((partition, sync) -> {
+                    long offset = done.getOrDefault(partition, -1L);
+                    if (offset < sync.source) next.put(partition, offset + 1);
+                }));
+        Map<TopicPartition, Long> first = new HashMap<>(uncopied);
+        Fingerprint.first(source.records(), next).forEach((partition, record) -> first.put(partition, record.offset));
+        return first;
     }
 
     /** Returns a reason for each topic that the target lacks, or whose copy is not what MirrorMaker has noted. */

@@ -57,7 +57,7 @@ final class Drill {
         reasons.addAll(faults.isEmpty() ? copy.foreignRecords(endsOfCopy) : faults);
         if (faults.isEmpty()) reasons.addAll(parity.faults(copy));
         if (copy.topics.isEmpty()) reasons.add("the login of the mirror sees no topic that it could copy");
-        copy.uncopied.forEach((partition, offset) -> {
+        copy.unconfirmed(new Connectors(work)).forEach((partition, offset) -> {
             if (offset < goal.getOrDefault(partition, 0L)) reasons.add("the copy of " + partition + " is behind");
         });
         long seconds = Duration.ofNanos(System.nanoTime() - begin).toSeconds();

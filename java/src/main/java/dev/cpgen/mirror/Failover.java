@@ -44,24 +44,13 @@ final class Failover {
         Set<String> reasons = new TreeSet<>(copy.faults());
         if (reasons.isEmpty()) reasons.addAll(parity.faults(copy));
         if (copy.topics.isEmpty()) reasons.add("the login of the mirror sees no topic in the source");
-        copy.uncopied.keySet().forEach(one -> reasons.add("topic " + one.topic() + " has records without a copy"));
+        copy.unconfirmed(new Connectors(work))
+                .keySet()
+                .forEach(one -> reasons.add("topic " + one.topic() + " has records without a copy"));
         stalls.find(copy).forEach(stall -> reasons.add(stall.toString()));
-        skipped(copy).forEach(one -> reasons.add("topic " + one.topic() + " has records without a copy"));
         reasons.addAll(new Groups(source, work.groups::has, copy.topics.keySet()).unfitFor(target));
         reasons.addAll(new Groups(target, work.groups::has, copy.topics.keySet()).consumers("the copy"));
         return new ArrayList<>(reasons);
-    }
-
-    /** A sync can lie beyond a record that the copy has refused, and the offset of the connector cannot. */
-    private Set<TopicPartition> skipped(Copy copy) throws IOException, InterruptedException {
-        Map<TopicPartition, Long> next = new HashMap<>();
-        new Connectors(work)
-                .offsets()
-                .ifPresent(done -> copy.syncs.forEach((partition, sync) -> {
-                    long offset = done.getOrDefault(partition, -1L);
-                    if (offset < sync.source) next.put(partition, offset + 1);
-                }));
-        return Fingerprint.first(source.records(), next).keySet();
     }
 
     void catchUp() throws InterruptedException {

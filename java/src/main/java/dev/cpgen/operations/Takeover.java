@@ -38,6 +38,8 @@ final class Takeover implements Check {
 
         public String old;
         public String wanted;
+        /** True if case and order matter, so that the values are as they were written. */
+        public boolean exact;
     }
 
     private final Admin admin;
@@ -73,7 +75,8 @@ final class Takeover implements Check {
             for (int broker : group.brokers) {
                 for (Setting setting : group.settings) {
                     String now = fromFiles(setting, live.get(broker));
-                    if (now == null || isSame(now, setting.old) || isSame(now, setting.wanted)) continue;
+                    if (now == null || isSame(now, setting.old, setting) || isSame(now, setting.wanted, setting))
+                        continue;
                     String line = "risk[" + setting.risk + "]: "
                             + setting.properties.keySet().iterator().next() + " is " + shown(now)
                             + ", and will be " + shown(setting.wanted);
@@ -98,7 +101,8 @@ final class Takeover implements Check {
             if (entry == null || (entry.value() == null && entry.isDefault())) continue;
             if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG
                     || entry.source() == ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG) return null;
-            return entry.value() == null ? HIDDEN : canonical(entry.value(), property.getValue());
+            if (entry.value() == null) return HIDDEN;
+            return setting.exact ? entry.value().strip() : canonical(entry.value(), property.getValue());
         }
         return "";
     }
@@ -115,9 +119,10 @@ final class Takeover implements Check {
         return String.join(",", items);
     }
 
-    private static boolean isSame(String live, String planned) {
+    private static boolean isSame(String live, String planned, Setting setting) {
         if (live.isEmpty() || planned.isEmpty()) return live.equals(planned);
-        return live.equals(HIDDEN) || planned.equals(HIDDEN) || live.equalsIgnoreCase(planned);
+        if (live.equals(HIDDEN) || planned.equals(HIDDEN)) return true;
+        return setting.exact ? live.equals(planned) : live.equalsIgnoreCase(planned);
     }
 
     private static String shown(String value) {

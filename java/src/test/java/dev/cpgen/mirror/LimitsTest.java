@@ -169,6 +169,7 @@ class LimitsTest extends TwoClusters {
                 [{"id":{"task":3},"config":{"task.assigned.partitions":"gone-1,stalled-0"}}]""");
         Failover failover = new Failover(work, east.side, west.side, QUIET);
         has(failover.gaps(failover.look()).toString(), "topic stalled has records without a copy");
+        has(new Drill(work, east.side, west.side).objections().toString(), "the copy of stalled-0 is behind");
 
         ANSWERS.put("/connectors/stalled/status", """
                 {"connector":{"state":"RUNNING"},"tasks":[{"id":3,"state":"FAILED"}]}""");

@@ -20,6 +20,7 @@ class TakeoverTest {
     private static final String GROUP = "{'brokers':[0],'settings':["
             + "{'risk':'retention','properties':{'ms':1,'hours':3600000},'old':'7200000','wanted':'3600000'},"
             + "{'risk':'security','properties':{'super.users':1},'old':'','wanted':''},"
+            + "{'risk':'rules','properties':{'rules':1},'old':'b,a','wanted':'b,a','exact':true},"
             + "{'risk':'policy','properties':{'policy':1},'old':'compact,delete','wanted':'compact,delete'}]}";
 
     private static ConfigEntry entry(String name, String value, ConfigEntry.ConfigSource source) {
@@ -32,6 +33,7 @@ class TakeoverTest {
         List<ConfigEntry> all = new ArrayList<>(List.of(
                 entry("ms", null, DEFAULT_CONFIG),
                 entry("hours", "1", DEFAULT_CONFIG),
+                entry("rules", "b,a", STATIC_BROKER_CONFIG),
                 entry("policy", "delete, compact", STATIC_BROKER_CONFIG)));
         all.addAll(List.of(entries));
         try {
@@ -56,6 +58,12 @@ class TakeoverTest {
         assertEquals("retention,security", open(Set.of(), unseen));
         assertEquals("security", open(Set.of("retention"), unseen));
         assertEquals("", open(Set.of("retention", "security"), unseen));
+    }
+
+    @Test
+    void caseAndOrderCountInAnExactSetting() throws IOException {
+        assertEquals("rules", open(Set.of(), entry("rules", "a,b", STATIC_BROKER_CONFIG)));
+        assertEquals("rules", open(Set.of(), entry("rules", "B,a", STATIC_BROKER_CONFIG)));
     }
 
     @Test

@@ -123,7 +123,7 @@ final class Schemas implements Kind {
         } else {
             boolean hasLevel = level == null || compareLevel(name, level);
             JsonNode latest = get(path(name) + "/versions/latest");
-            JsonNode same = schema == null ? null : find("POST", path(name), schema);
+            JsonNode same = schema == null ? null : under(name, find("POST", path(name), schema));
             int number = latest.path("version").asInt();
             if (same == null) {
                 String text = "new version after version " + number;
@@ -175,9 +175,9 @@ final class Schemas implements Kind {
             JsonNode found;
             if (declared.containsKey(name)) {
                 ObjectNode schema = request(name);
-                found = schema == null ? null : find("POST", path(name), schema);
+                found = schema == null ? null : under(name, find("POST", path(name), schema));
             } else {
-                found = find("GET", path(name) + "/versions/latest", null);
+                found = under(name, find("GET", path(name) + "/versions/latest", null));
             }
             if (found != null) versions.put(name, found.path("version").asInt());
         }
@@ -237,6 +237,13 @@ final class Schemas implements Kind {
 
     private JsonNode get(String path) throws Exception {
         return server.send("GET", path, null).good().body;
+    }
+
+    /** Returns null for a version of another context. The registry searches those for a subject of the default context. */
+    private JsonNode under(String name, JsonNode version) {
+        boolean hasContext = target("", name).startsWith(":.") || endpoint.url.contains("/contexts/");
+        if (version == null || hasContext) return version;
+        return target("", version.path("subject").asText()).startsWith(":.") ? null : version;
     }
 
     /** Returns null for what the registry does not have. */

@@ -130,6 +130,20 @@ final class ServersTest {
     }
 
     @Test
+    void aSchemaThatOnlyAnotherContextHasIsRegistered() throws Exception {
+        subject(
+                Map.of("version", 1, "schema", "old"),
+                Map.of("subject", ":.staging:a", "version", 7, "schema", "listed"));
+        answers.put("POST /subjects/a/versions", request -> {
+            Map<String, ?> registered = Map.of("subject", "a", "version", 2, "schema", "listed");
+            subject(registered, registered);
+            return Map.of("id", 2);
+        });
+        assertTrue(run(Mode.APPLY), lines::toString);
+        assertTrue(lines.contains("schemas: 0 created, 1 changed, 0 deleted, 0 unchanged, 0 failed"), lines::toString);
+    }
+
+    @Test
     void aLaterVersionThatOnlyAddsMetadataIsTheSame() throws Exception {
         Map<String, ?> first = Map.of("version", 1, "schema", "listed");
         subject(Map.of("version", 2, "schema", "listed", "metadata", Map.of("tags", Map.of())), first);
