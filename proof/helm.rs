@@ -24,7 +24,7 @@ pub fn program() -> Result<PathBuf> {
     Ok(conda::programs("helm", "kubernetes-helm=4.2.0")?.join("helm"))
 }
 
-fn helm(folder: &Folder, arguments: &str) -> Run {
+pub fn helm(folder: &Folder, arguments: &str) -> Run {
     let mut command = Command::new(program().unwrap());
     command.args(arguments.split(' ')).current_dir(&folder.0).env("HOME", &folder.0);
     finish(command, b"")

@@ -27,6 +27,7 @@ mod differential;
 mod expressions;
 mod go;
 mod helm;
+mod helm_values;
 mod java;
 mod kubeconform;
 mod links;
@@ -178,6 +179,7 @@ fn trials() -> Vec<Trial> {
         sarif::trials(),
         pipelines::trials(),
         helm::trials(),
+        helm_values::trials(),
         builder::trials(),
         monitoring::trials(),
         new_component::trials(),

@@ -9,6 +9,7 @@ mod cp_helm_charts;
 mod engine;
 pub(crate) mod platform;
 mod properties;
+mod release;
 pub mod section;
 pub(crate) mod strimzi;
 

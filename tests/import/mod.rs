@@ -14,6 +14,7 @@ mod names;
 mod platform;
 mod printed;
 mod reading;
+mod releases;
 mod section;
 mod strimzi;
 mod usage;

@@ -4,7 +4,6 @@ use kafka_verdict::property::Version;
 
 use super::tables;
 use crate::import::engine::{Hit, helm};
-use crate::import::platform::input::Input;
 use crate::import::platform::{Conversion, Row, pod};
 
 /// The first version with `controller` and `broker`.
@@ -13,18 +12,38 @@ const REWRITE: u32 = 24;
 /// The first Kafka that only the new charts have.
 const NEW_KAFKA: Version = Version { major: 3, minor: 6 };
 
-/// Returns the major version that an Argo CD Application, a Flux HelmRelease or a HelmChart asks for.
-pub fn named(input: &Input) -> Option<u32> {
-    let paths: [[&[&str]; 2]; 3] = [
-        [&["spec", "source", "chart"], &["spec", "source", "targetRevision"]],
-        [&["spec", "chart", "spec", "chart"], &["spec", "chart", "spec", "version"]],
-        [&["spec", "chart"], &["spec", "version"]],
-    ];
-    let mut all =
-        input.documents.iter().flat_map(|document| paths.map(|pair| pair.map(|path| helm::text(document.get(path)?))));
-    all.find_map(|[chart, version]| {
-        major(&version.filter(|_| chart.is_some_and(|chart| chart.ends_with("kafka")))?).ok()
-    })
+/// The first major version of the chart that ends with each version of Kafka, by `appVersion` in the history of `Chart.yaml`.
+const KAFKAS: [(u32, &str); 17] = [
+    (0, "2.0"),
+    (1, "2.2"),
+    (3, "2.3"),
+    (7, "2.4"),
+    (10, "2.5"),
+    (11, "2.6"),
+    (12, "2.8"),
+    (15, "3.1"),
+    (17, "3.2"),
+    (19, "3.3"),
+    (21, "3.4"),
+    (23, "3.5"),
+    (26, "3.6"),
+    (27, "3.7"),
+    (30, "3.8"),
+    (31, "3.9"),
+    (32, "4.0"),
+];
+
+/// These versions of the chart began with an older Kafka, which cpgen runs too.
+const WITH_SEVERAL_KAFKAS: [u32; 2] = [12, 15];
+
+/// Returns the version of Kafka in the chart's default image.
+pub fn kafka(c: &mut Conversion, values: &Hit, chart: u32) -> Option<String> {
+    let (first, kafka) = KAFKAS.iter().rfind(|(first, _)| *first <= chart)?;
+    if WITH_SEVERAL_KAFKAS.contains(&chart) || chart > *first && KAFKAS.ends_with(&[(*first, *kafka)]) {
+        let advice = format!("not every chart {chart} has Kafka {kafka}; if yours has another, set `image.tag`");
+        c.open(&values.implied("default image"), advice);
+    }
+    Some((*kafka).to_owned())
 }
 
 /// Returns the major number of `32.4.3` or `~26`.

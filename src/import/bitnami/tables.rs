@@ -19,7 +19,8 @@ const IDS: To = To::Drop("the new cluster has ids of its own");
 
 /// The keys at the top, in all versions. The section is `kafka`.
 pub const CHART: &[Row] = &[
-    row("global.imageRegistry", REGISTRY),
+    row("enabled", To::Only("true", "the parent chart may not install Kafka at all; check what runs")),
+    row("global.imageRegistry", To::Code(registry)),
     row("global.imagePullSecrets", To::Code(scheduling::pull_secrets)),
     row("global.storageClass", To::Used("storage")),
     row("global.defaultStorageClass", To::Used("storage")),
@@ -249,4 +250,12 @@ fn network_policy(c: &mut Conversion, hit: &Hit) {
     }
     c.set(&["networkPolicy", "enabled"], hit.is_off("allowExternal"), hit.origin());
     c.open(hit, "name the clients in kafka.networkPolicy.from; cpgen's policy does not limit egress");
+}
+
+/// A registry for all images of a release is a mirror.
+fn registry(c: &mut Conversion, hit: &Hit) {
+    c.within(&["images"], |c| c.map(hit, "registry", hit.value().unwrap_or_default()));
+    if hit.value().is_some_and(|registry| registry != "docker.io") {
+        c.note("`images.registry` is that of the release: check that it has Confluent's images too");
+    }
 }

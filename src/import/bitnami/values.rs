@@ -5,8 +5,8 @@ use super::tables::{CHART, NODES, OLD, PROPERTIES};
 use super::{access, generation, listeners};
 use crate::import::engine::{Hit, Writer, helm, row, scheduling};
 use crate::import::platform::properties::{self, Settings};
-use crate::import::platform::release::Release;
 use crate::import::platform::{Conversion, Options, Row, To, pod, process, security, version};
+use crate::import::release::Release;
 use crate::values::Node;
 
 /// The first version of the chart that has KRaft by default, and the first one without ZooKeeper.
@@ -28,7 +28,8 @@ pub fn convert(release: Release, options: &Options, chart: Option<u32>) -> Conve
     }
     let had_kraft = had_kraft(&values, is_new, chart);
     let tag = values.get("image.tag").unwrap_or_else(|| values.implied("version of Kafka"));
-    version::set(c, &tag, tag.value().and_then(|tag| version::of_kafka(&tag)), had_kraft);
+    let kafka = tag.value().or_else(|| generation::kafka(c, &values, chart?));
+    version::set(c, &tag, kafka.and_then(|kafka| version::of_kafka(&kafka)), had_kraft);
     for hit in ["auth.zookeeper.tls", "tls.zookeeper"].iter().filter_map(|key| values.get(key)) {
         if hit.is_on("enabled") {
             security::quorum(c, &hit);
@@ -160,15 +161,20 @@ fn read_properties(
 fn old_properties(c: &mut Conversion, values: &Hit, settings: &mut Settings) {
     for (key, name, default) in PROPERTIES {
         match (values.get(key), default) {
-            // A leading `_` keeps Helm from printing a large number with an exponent.
             (Some(hit), _) => match hit.value() {
-                Some(value) => settings.add(c, (*name).into(), value.trim_start_matches('_').into(), hit),
+                Some(value) => settings.add(c, (*name).into(), without_underscores(value), hit),
                 None => c.wrong(&hit, "a text"),
             },
             (None, Some(default)) => settings.add(c, (*name).into(), (*default).into(), values.implied(key)),
             (None, None) => {}
         }
     }
+}
+
+/// An `_` keeps Helm from printing a large number with an exponent, and the chart removes each one.
+fn without_underscores(value: String) -> String {
+    let digits = value.replace('_', "");
+    if digits.parse::<i128>().is_ok() { digits } else { value }
 }
 
 fn extras(c: &mut Conversion, hit: &Hit) {

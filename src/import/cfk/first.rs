@@ -9,8 +9,8 @@ use crate::import::platform::authorization::Authorization;
 use crate::import::platform::input::{Input, Object, choose};
 use crate::import::platform::listeners::{Listener, Listeners, Security};
 use crate::import::platform::properties::{self, Settings};
-use crate::import::platform::release::Release;
 use crate::import::platform::{Conversion, Options, Row, To, names, overrides, pod, process, security, version};
+use crate::import::release::{Chart, Release};
 use crate::model::part::sasl::Mechanism;
 
 const GROUP: &str = "cluster.confluent.com";
@@ -91,7 +91,8 @@ pub fn convert(input: &Input, objects: &[Object], options: &Options) -> Result<C
     let mut conversion = match choose(&of_kind("KafkaCluster"), options.cluster.as_deref(), "--cluster")? {
         Some(kafka) => resources(input, objects, options, kafka),
         None => {
-            let release = Release::of(input, ["cfk", "confluent"], options.cluster.as_ref(), |values, _| values)?;
+            let chart = Chart { name: "confluent-operator", vendor: "confluent", globals: &[], locate: &|_| None };
+            let release = input.release("cfk", &chart, options.cluster.as_deref())?;
             let Some(release) = release.filter(|release| recognize::importer(&release.values.tree) == Some("cfk"))
             else {
                 let fix = "add it, as `kubectl get kafka,kraftcontroller,zookeeper -o yaml` prints it";

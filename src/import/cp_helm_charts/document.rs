@@ -5,7 +5,8 @@ use kube_verdict::source::{Finding, Findings, Place, Source, excerpt, nearest};
 use super::chart::{CHARTS, Chart, chart};
 use super::release::Options;
 use crate::import::engine::report::Line;
-use crate::import::engine::{containers, documents, layers, recognize};
+use crate::import::engine::{documents, recognize};
+use crate::import::release::{self, Release};
 use crate::values::{Node, Tree};
 
 /// The values of one release, merged from all layers.
@@ -26,7 +27,9 @@ impl ReleaseValues {
     /// Refuses values without a single key of the chart. Helm would ignore all of them.
     pub fn check_chart(&self) -> Result<(), Findings> {
         let Node::Map(map) = &self.values.node else { return Ok(()) };
-        let Some((key, entry)) = map.first().filter(|_| self.single.is_none()) else { return Ok(()) };
+        let Some((key, entry)) = map.iter().find(|(key, _)| *key != "enabled" && self.single.is_none()) else {
+            return Ok(());
+        };
         if map.keys().any(|key| chart(key).is_some()) {
             return Ok(());
         }
@@ -45,30 +48,38 @@ impl ReleaseValues {
 /// Finds the chart's values in all documents of all files.
 pub fn find(sources: &[Arc<Source>], options: &Options) -> Result<ReleaseValues, Findings> {
     let single = single(options)?;
-    let mut findings = Findings::default();
-    let mut found = ReleaseValues { values: empty(), release: None, namespace: None, single, lines: Vec::new() };
-    let mut layers = Vec::new();
+    let (mut input, mut lines, mut findings) = (Vec::new(), Vec::new(), Findings::default());
     for source in sources {
-        match documents(source, &mut found.lines) {
-            Ok(all) => {
-                for document in all {
-                    containers::open(document, "cp-helm-charts", &mut layers, &mut found.lines, &mut findings);
-                }
-            }
+        match documents(source, &mut lines) {
+            Ok(all) => input.extend(all),
             Err(broken) => findings.extend(broken),
         }
     }
-    let layers = layers::of_one_release(layers, options.release.as_ref(), &mut findings);
+    for values in input.iter().filter(|values| matches!(values.node, Node::Scalar { .. } | Node::List(_))) {
+        let sentence = format!("a values file holds a map of settings, and this is {}", values.described());
+        findings.push(Finding::error("not-a-map", "", sentence, "give the values that Helm got").at(&values.place));
+    }
     if findings.has_errors() {
         return Err(findings);
     }
-    for layer in layers {
-        found.release = layer.release.or(found.release);
-        found.namespace = layer.namespace.or(found.namespace);
-        let values = unwrap(layer.values, single, &mut found.lines, &mut findings);
-        found.values = layers::merge(found.values, values, &mut found.lines);
+    let name = single.map_or(UMBRELLA, |chart| chart.name);
+    let locate = &|values: &Tree| locate(values, single, DEEPEST_WRAPPER);
+    let chart = release::Chart { name, vendor: "confluentinc", globals: &[], locate };
+    if let Some(found) = Release::find(&Vec::from_iter(&input), &chart, options.release.as_deref(), lines.clone())? {
+        let Release { values, name, namespace, lines, .. } = found;
+        return Ok(ReleaseValues { values: values.tree, release: name, namespace, single, lines });
     }
-    if findings.has_errors() { Err(findings) } else { Ok(found) }
+    let Some(document) = input.iter().find(|document| document.node != Node::Null) else {
+        let values = Tree::empty_map(input.last().map_or_else(Place::of_default, |empty| empty.place.clone()));
+        return Ok(ReleaseValues { values, release: options.release.clone(), namespace: None, single, lines });
+    };
+    let subject = release::kind(document).map_or("this file".to_owned(), |kind| format!("this {}", excerpt(&kind)));
+    let fix = "give the values file, or the Application, HelmRelease or Helmfile that installs the chart";
+    let fix = recognize::importer(document).map_or(fix.to_string(), recognize::advice);
+    findings.push(
+        Finding::error("no-values", "", format!("{subject} holds no values of the chart"), fix).at(&document.place),
+    );
+    Err(findings)
 }
 
 fn single(options: &Options) -> Result<Option<&'static Chart>, Findings> {
@@ -87,48 +98,22 @@ fn single(options: &Options) -> Result<Option<&'static Chart>, Findings> {
     Err(findings)
 }
 
-fn empty() -> Tree {
-    Tree::empty_map(Place::of_default())
-}
-
-/// Returns the chart's own values. They may be below the key of a parent chart.
-fn unwrap(values: Tree, single: Option<&Chart>, lines: &mut Vec<Line>, findings: &mut Findings) -> Tree {
-    if let Node::Scalar { .. } | Node::List(_) = values.node {
-        let sentence = format!("a values file holds a map of settings, and this is {}", values.described());
-        findings.push(Finding::error("not-a-map", "", sentence, "give the values that Helm got").at(&values.place));
-        return empty();
-    }
-    let is_it = |tree: &Tree| match (single, &tree.node) {
-        (Some(chart), Node::Map(map)) => map.contains_key(chart.name) && !map.contains_key("configurationOverrides"),
-        (None, Node::Map(map)) => map.keys().any(|key| chart(key).is_some()),
-        _ => false,
-    };
-    let (inner, path) = wrapped(&values, &is_it, "", 0).unwrap_or((&values, String::new()));
-    let inner = match (single, &inner.node) {
-        (Some(chart), Node::Map(map)) if is_it(inner) => map.get(chart.name).map_or(inner, |entry| &entry.value),
-        _ => inner,
-    };
-    let inner = match inner.node {
-        Node::Null => Tree::empty_map(inner.place.clone()),
-        _ => inner.clone(),
-    };
-    if !path.is_empty() {
-        layers::outside(&values, &path, "", lines);
-    }
-    inner
-}
+const UMBRELLA: &str = "cp-helm-charts";
 
 /// The maximum number of keys of parent charts above the chart's values.
 const DEEPEST_WRAPPER: usize = 3;
 
-fn wrapped<'t>(tree: &'t Tree, is_it: &dyn Fn(&Tree) -> bool, path: &str, depth: usize) -> Option<(&'t Tree, String)> {
-    if is_it(tree) {
-        return Some((tree, path.to_string()));
+/// Returns the keys that lead to the values of the umbrella chart, or to those of the `single` chart.
+fn locate(values: &Tree, single: Option<&Chart>, depth: usize) -> Option<Vec<String>> {
+    let Node::Map(map) = &values.node else { return None };
+    let name = single.map_or(UMBRELLA, |chart| chart.name);
+    let is_nested = map.get(name).is_some_and(|entry| single.is_some() || locate(&entry.value, None, 0).is_some());
+    if is_nested && !map.contains_key("configurationOverrides") {
+        return Some(vec![name.to_owned()]);
     }
-    let Node::Map(map) = &tree.node else { return None };
-    let inside = |(key, entry): (&String, &'t crate::values::Entry)| {
-        let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
-        wrapped(&entry.value, is_it, &path, depth + 1)
-    };
-    if depth == DEEPEST_WRAPPER { None } else { map.iter().find_map(inside) }
+    if single.is_none() && map.keys().any(|key| chart(key).is_some()) {
+        return Some(Vec::new());
+    }
+    let depth = depth.checked_sub(1)?;
+    map.iter().find_map(|(key, entry)| Some([vec![key.clone()], locate(&entry.value, single, depth)?].concat()))
 }

@@ -31,7 +31,7 @@ use super::Imported;
 pub fn import(sources: &[Arc<Source>], options: &Options) -> Result<Imported, Findings> {
     let found = document::find(sources, options)?;
     found.check_chart()?;
-    if !options.fresh && options.release.is_none() && found.release.is_none() {
+    if !options.fresh && found.release.is_none() {
         let mut findings = Findings::default();
         let sentence = "no file has the name of the release, which is part of all object names";
         let fix = "add --release with the name that `helm list` shows, or --fresh for cpgen's own names";

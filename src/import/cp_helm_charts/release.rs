@@ -58,7 +58,7 @@ impl<'a> Release<'a> {
     fn new(found: &'a ReleaseValues, options: &'a Options) -> Release<'a> {
         let mut release = Release {
             options,
-            name: options.release.clone().or(found.release.clone()).unwrap_or_else(|| "cp".into()),
+            name: found.release.clone().unwrap_or_else(|| "cp".into()),
             values: &found.values,
             single: found.single,
             brokers: BROKERS,

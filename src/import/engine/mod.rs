@@ -1,12 +1,10 @@
 //! What all importers share: tables of keys, the new values, and the report.
 
-pub mod containers;
 mod documents;
 pub mod draft;
 pub mod helm;
 mod hit;
 pub mod java;
-pub mod layers;
 pub mod pod;
 pub mod recognize;
 pub mod report;

@@ -7,7 +7,6 @@ use crate::values::{Node, Tree};
 const OF_BITNAMI: &[&str] = &[
     "advertisedListeners",
     "allowPlaintextListener",
-    "auth",
     "autoCreateTopicsEnable",
     "broker",
     "controller",
@@ -17,22 +16,20 @@ const OF_BITNAMI: &[&str] = &[
     "externalZookeeper",
     "extraConfig",
     "extraConfigYaml",
-    "extraEnvVars",
     "heapOpts",
     "kraft",
     "listeners",
     "logPersistence",
     "logRetentionHours",
-    "metrics",
     "numPartitions",
     "overrideConfiguration",
-    "persistence",
     "provisioning",
-    "replicaCount",
     "sasl",
-    "volumePermissions",
-    "zookeeper",
 ];
+
+/// Its keys that many charts have.
+const OF_MANY_CHARTS: &[&str] =
+    &["auth", "extraEnvVars", "metrics", "persistence", "replicaCount", "volumePermissions", "zookeeper"];
 
 /// Keys that only the Helm values of Confluent's operator of 2019 have.
 const OF_OPERATOR: &[&[&str]] = &[
@@ -80,6 +77,11 @@ fn is_version(text: &str) -> bool {
 
 /// Returns the number of keys that Bitnami's chart has.
 pub fn bitnami_keys(values: &Tree) -> usize {
+    kafka_keys(values) + OF_MANY_CHARTS.iter().filter(|key| values.get(&[key]).is_some()).count()
+}
+
+/// Returns the number of those that are about Kafka.
+pub fn kafka_keys(values: &Tree) -> usize {
     OF_BITNAMI.iter().filter(|key| values.get(&[key]).is_some()).count()
 }
 

@@ -8,6 +8,7 @@ use kube_verdict::source::{Finding, Findings, Place, Source, excerpt};
 use super::{Conversion, Row, To};
 use crate::import::engine::report::{Fate, Line};
 use crate::import::engine::{Hit, Writer, documents, helm, recognize, row};
+use crate::import::release::{self, Chart, Release};
 use crate::values::{Node, Tree};
 
 /// All documents of all files.
@@ -58,6 +59,24 @@ impl Input {
                 refusal(Finding::error("nothing-to-import", "", sentence, fix), place)
             }
         }
+    }
+
+    /// Returns the release of a chart. The values for another importer are left out.
+    pub fn release(&self, importer: &str, chart: &Chart, wanted: Option<&str>) -> Result<Option<Release>, Findings> {
+        let is_readable = |document: &&Tree| match recognize::importer(document) {
+            _ if release::kind(document).is_some() => true,
+            // A parent can have charts of both vendors.
+            Some("cp-helm-charts") => (chart.locate)(document).is_some(),
+            Some(other) => other == importer,
+            None => matches!(document.node, Node::Map(_)),
+        };
+        let (readable, others): (Vec<&Tree>, Vec<&Tree>) = self.documents.iter().partition(is_readable);
+        let left_out = others.iter().map(|document| Line {
+            key: "(document)".into(),
+            place: document.place.clone(),
+            fate: Fate::Dropped("it has no values of the chart".into()),
+        });
+        Release::find(&readable, chart, wanted, self.lines.iter().cloned().chain(left_out).collect())
     }
 
     /// Returns the objects among the documents.

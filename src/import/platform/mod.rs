@@ -12,7 +12,6 @@ pub mod overrides;
 pub mod pod;
 pub mod process;
 pub mod properties;
-pub mod release;
 pub mod security;
 mod settle;
 mod sizing;
