@@ -70,8 +70,11 @@ pub mod in_emit {
         /// Returns the whole report of a comparison.
         pub type Report = fn(&Diff) -> String;
         /// Formats by their names on the command line.
-        pub const DIFFS: [(&str, Report); 3] =
-            [("text", |diff| DiffFormat::Text.report(diff)), ("json", |diff| DiffFormat::Json.report(diff)), ("markdown", |diff| DiffFormat::Markdown.report(diff))];
+        pub const DIFFS: [(&str, Report); 3] = [
+            ("text", |diff| DiffFormat::Text.report(diff)),
+            ("json", |diff| DiffFormat::Json.report(diff)),
+            ("markdown", |diff| DiffFormat::Markdown.report(diff)),
+        ];
     }
 }
 

@@ -32,13 +32,15 @@ fn masked_change(Change { path, what }: &Change, outcome: &Outcome) -> What {
         _ if is_binary && new_name.ends_with(".jar") => what.clone(),
         What::Added(new) => What::Added(shown(new_name, new)),
         What::Removed(old) => What::Removed(shown(old_name, old)),
-        What::Replaced(old, new) => match (shown(old_name, old), shown(new_name, new), old.as_str().zip(new.as_str())) {
-            (before, Value::String(after), Some((old, new))) if after.contains('\n') => {
-                What::Replaced(before, with_new_secrets_marked(&after, old, new).into())
+        What::Replaced(old, new) => {
+            match (shown(old_name, old), shown(new_name, new), old.as_str().zip(new.as_str())) {
+                (before, Value::String(after), Some((old, new))) if after.contains('\n') => {
+                    What::Replaced(before, with_new_secrets_marked(&after, old, new).into())
+                }
+                (before, after, _) if before == after => What::Hidden,
+                (before, after, _) => What::Replaced(before, after),
             }
-            (before, after, _) if before == after => What::Hidden,
-            (before, after, _) => What::Replaced(before, after),
-        },
+        }
         What::Reordered(..) | What::Respelled(..) | What::Hidden => what.clone(),
     }
 }

@@ -66,7 +66,9 @@ fn with_passwords(generation: u8) -> Value {
         "args": ["--password", password, format!("--api-key={password}")],
         "env": [{ "name": "AGENT_TOKEN", "value": password }],
     });
-    let jaas = format!("org.apache.kafka.common.security.plain.PlainLoginModule required username=\"a\" password=\"{password}\";");
+    let jaas = format!(
+        "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"a\" password=\"{password}\";"
+    );
     json!({ "kafka": {
         "env": { "DB_PASSWORD": password, "DB_URL": format!("postgres://app:{password}@db/shop"), "LOGIN": jaas },
         "config": { "ssl.key.password": format!("two words {password}"), "num.io.threads": generation },

@@ -49,7 +49,8 @@ fn assert_is_release(world: &World, story: &str) {
         let live = &world.objects[&cpgen::cluster::ObjectRef::of(&object)];
         let object = world.admission.mutated(object);
         assert_eq!([&live["spec"], &live["data"]], [&object["spec"], &object["data"]], "{story}");
-        let managers = Vec::from_iter(live["metadata"]["managedFields"].as_array().unwrap().iter().map(|entry| &entry["manager"]));
+        let managers =
+            Vec::from_iter(live["metadata"]["managedFields"].as_array().unwrap().iter().map(|entry| &entry["manager"]));
         assert_eq!(managers, ["helm"], "{}\n{story}", live["metadata"]["name"]);
     }
     assert_eq!(platform_objects(world).count(), 0, "{story}");
@@ -267,7 +268,12 @@ fn its_pvcs_stay_known_and_no_other_is_taken_by_its_name() {
     // As after a migration to KRaft.
     let mut migrated = world.clone();
     migrated.remove(&ZOOKEEPER.parse().unwrap(), cpgen::cluster::Cascade::Background);
-    lab.ends(&mut migrated, purge, 0, &["datalogdir-rel-cp-zookeeper-2", "are the platform's: datadir-0-rel-cp-kafka-7"]);
+    lab.ends(
+        &mut migrated,
+        purge,
+        0,
+        &["datalogdir-rel-cp-zookeeper-2", "are the platform's: datadir-0-rel-cp-kafka-7"],
+    );
     assert!(is_purged(&migrated));
 
     // As after a takeover with kubectl or an older cpgen.
@@ -275,7 +281,12 @@ fn its_pvcs_stay_known_and_no_other_is_taken_by_its_name() {
         pvc["metadata"]["labels"].as_object_mut().unwrap().retain(|key, _| !key.contains('/'));
     }
     lab.ends(&mut world, "uninstall rel", 0, &["these PVCs stay"]);
-    lab.ends(&mut world, "-f values.yaml --set zookeeper.replicas=1", 1, &["orphaned-pvc", "datadir-rel-cp-zookeeper-2"]);
+    lab.ends(
+        &mut world,
+        "-f values.yaml --set zookeeper.replicas=1",
+        1,
+        &["orphaned-pvc", "datadir-rel-cp-zookeeper-2"],
+    );
     lab.ends(&mut world, purge, 0, &["datadir-0-rel-cp-kafka-2"]);
     assert!(is_purged(&world));
 }
@@ -317,9 +328,11 @@ fn the_case_and_the_parts_of_a_principal_count() {
          - {{name: KAFKA_AUTHORIZER_CLASS_NAME, value: {authorizer}}}\n        - {{name: KAFKA_LOG_DIRS"
     );
     lab.folder.write("release.yaml", manifest().replace("{name: KAFKA_LOG_DIRS", &variables));
-    for (users, is_changed) in
-        [("User:ANONYMOUS; User:CN=a,O=b", false), ("User:CN=A,O=b;User:ANONYMOUS", true), ("User:CN=a;User:ANONYMOUS,O=b", true)]
-    {
+    for (users, is_changed) in [
+        ("User:ANONYMOUS; User:CN=a,O=b", false),
+        ("User:CN=A,O=b;User:ANONYMOUS", true),
+        ("User:CN=a;User:ANONYMOUS,O=b", true),
+    ] {
         let config = json!({ "authorizer.class.name": authorizer, "super.users": users, "allow.everyone.if.no.acl.found": true });
         lab.folder.write("acls.yaml", json!({ "kafka": { "config": config } }).to_string());
         lab.cpgen("plan takeover release.yaml -f values.yaml -f acls.yaml");

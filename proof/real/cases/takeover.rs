@@ -140,7 +140,8 @@ fn and_back(stand: &mut Stand) -> Result<String> {
         left.lines().all(|name| name.starts_with("pod/") || name.starts_with("replicaset")),
         "the rollback has left {left}"
     );
-    let revisions = || cluster.ask(&["get", "statefulset", "-n", NAMESPACE, "-o", "jsonpath={.items[*].status.updateRevision}"]);
+    let revisions =
+        || cluster.ask(&["get", "statefulset", "-n", NAMESPACE, "-o", "jsonpath={.items[*].status.updateRevision}"]);
     let rolled_back = revisions()?;
     helm(cluster, &folder, "upgrade")?;
     ensure!(revisions()? == rolled_back, "an upgrade without a change restarts pods");

@@ -13,9 +13,8 @@ use kube_verdict::yaml::Node;
 use serde_json::{Value, json};
 
 use super::checks::Findings;
-use super::pvcs;
 use super::quota::{self, Amounts, Quota};
-use crate::apply::look::inventory::{claims_by_pod, Inventory, is_workload, label, values_of};
+use crate::apply::look::inventory::{Inventory, claims_by_pod, is_workload, label, values_of};
 use crate::apply::look::trials::{Policies, Trial, Verdict};
 use crate::apply::look::{PVC, Snapshot};
 use crate::change::accept::Objection;

@@ -29,15 +29,19 @@ const UNUSED: &str = "cpgen.dev/unused";
 pub fn is_named_by(claim: &Value, set: &Value) -> bool {
     let Some((stem, ordinal)) = pod::name(claim).rsplit_once('-') else { return false };
     let mut templates = items(&set["spec"], "volumeClaimTemplates");
-    ordinal.parse::<u32>().is_ok() && templates.any(|template| stem == format!("{}-{}", pod::name(template), pod::name(set)))
+    ordinal.parse::<u32>().is_ok()
+        && templates.any(|template| stem == format!("{}-{}", pod::name(template), pod::name(set)))
 }
 
 /// Returns the platform's StatefulSet that has created a PVC without the label, or whose pod mounts it.
 pub fn stateful_set_of<'s>(claim: &Value, snapshot: &'s Snapshot) -> Option<&'s Value> {
     let has_created = |set: &Value| {
-        labels_at(set, "/spec/selector/matchLabels").is_some_and(|selector| selects(selector, labels_at(claim, "/metadata/labels")))
+        labels_at(set, "/spec/selector/matchLabels")
+            .is_some_and(|selector| selects(selector, labels_at(claim, "/metadata/labels")))
     };
-    let mounts = |set: &Value| pods_of(set, &snapshot.pods).into_iter().flat_map(pod::claims).any(|name| name == pod::name(claim));
+    let mounts = |set: &Value| {
+        pods_of(set, &snapshot.pods).into_iter().flat_map(pod::claims).any(|name| name == pod::name(claim))
+    };
     snapshot.workloads().find(|set| is_named_by(claim, set) && (has_created(set) || mounts(set)))
 }
 

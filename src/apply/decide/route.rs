@@ -216,10 +216,19 @@ fn at(plan: &LoadedPlan, progress: &Progress, folder: &str, state: State) -> Opt
     let can_roll_back = stages.last().is_some_and(|stage| !stage.rollback.edges().is_empty());
     let has_moved = progress.has_moved || stages.iter().any(|stage| stage.moves_data);
     let awaited_acceptance = match plan.plan.stages.get(stages.len()) {
-        Some(next @ Stage { rollback: Rollback::None { .. }, .. }) if state == State::Complete => next.name().to_owned(),
+        Some(next @ Stage { rollback: Rollback::None { .. }, .. }) if state == State::Complete => {
+            next.name().to_owned()
+        }
         _ => String::new(),
     };
-    Some(Progress { folder: folder.to_owned(), state, can_roll_back, has_moved, awaited_acceptance, ..progress.clone() })
+    Some(Progress {
+        folder: folder.to_owned(),
+        state,
+        can_roll_back,
+        has_moved,
+        awaited_acceptance,
+        ..progress.clone()
+    })
 }
 
 /// Returns the stages that remain, or the one that is named. Without `expects_start`, the cluster may differ from the start.
@@ -341,13 +350,15 @@ pub fn back(loaded: &LoadedPlan, progress: &Progress, position: Position, only: 
     }
     if route.tasks.len() > 1 {
         let lines = String::from_iter(route.stages().map(overview_line));
-        route.introduction = format!("{}\nthe rollback has these steps:{lines}", route.introduction).trim_start().to_owned();
+        route.introduction =
+            format!("{}\nthe rollback has these steps:{lines}", route.introduction).trim_start().to_owned();
     }
     Ok(route)
 }
 
 fn overview_line(StageRun { from, edge, .. }: &StageRun) -> String {
-    let restarts = Vec::from_iter(edge.restarts.iter().map(|restart| format!("{} ({})", restart.workload, restart.course)));
+    let restarts =
+        Vec::from_iter(edge.restarts.iter().map(|restart| format!("{} ({})", restart.workload, restart.course)));
     let restarts = if restarts.is_empty() { "none".to_owned() } else { restarts.join(", ") };
     format!("\n  {from} to {}\n    restarts: {restarts}", edge.folder)
 }

@@ -231,7 +231,8 @@ pub fn leftovers(names: &[ObjectRef], Situation { inventory, replacements, .. }:
     let is_left = |name: &&ObjectRef| {
         inventory.snapshot.find(name).is_some() && (inventory.is_foreign(name) || inventory.get(name).is_none())
     };
-    let is_kept = |name: &ObjectRef| inventory.snapshot.find(name).is_some_and(is_protected) && !replacements.contains(name);
+    let is_kept =
+        |name: &ObjectRef| inventory.snapshot.find(name).is_some_and(is_protected) && !replacements.contains(name);
     let (kept, deleted) = names.iter().filter(is_left).cloned().partition(is_kept);
     Leftovers { deleted, kept }
 }

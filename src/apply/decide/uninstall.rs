@@ -153,7 +153,10 @@ impl<'s> Removal<'s> {
             ),
             ("left alone, because cpgen has not applied them", shortened(&self.strangers)),
             ("left alone, because you may not list them", listed(&Vec::from_iter(&snapshot.forbidden))),
-            ("left alone, because nothing shows that these PVCs are the platform's", listed(&names(&similar_claims(snapshot)))),
+            (
+                "left alone, because nothing shows that these PVCs are the platform's",
+                listed(&names(&similar_claims(snapshot))),
+            ),
             ("these PVCs stay", listed(&names(&self.staying_claims))),
             ("these Secrets stay", listed(&Vec::from_iter(secrets))),
         ];
@@ -230,7 +233,8 @@ fn is_own_claim(claim: &Value, snapshot: &Snapshot) -> bool {
 /// Returns the PVCs that have only a name or the Helm release in common with the platform.
 fn similar_claims(snapshot: &Snapshot) -> Vec<&Value> {
     let is_similar = |claim: &Value, set: &Value| {
-        pvcs::is_named_by(claim, set) || label(claim, "release").is_some_and(|release| label(set, "release") == Some(release))
+        pvcs::is_named_by(claim, set)
+            || label(claim, "release").is_some_and(|release| label(set, "release") == Some(release))
     };
     let others = snapshot.claims.iter().filter(|claim| !is_own_claim(claim, snapshot));
     others.filter(|claim| snapshot.workloads().any(|set| is_similar(claim, set))).collect()

@@ -96,8 +96,9 @@ impl Snapshot {
 
     /// Returns the names of the PVCs that a listing by label may have missed. A PVC gets its labels from the selector of its StatefulSet.
     pub(super) fn unlabelled_claims(&self) -> Vec<ObjectRef> {
-        let has_chart_selector =
-            |set: &&Value| set["kind"] == "StatefulSet" && set["spec"]["selector"]["matchLabels"][PLATFORM_LABEL].is_null();
+        let has_chart_selector = |set: &&Value| {
+            set["kind"] == "StatefulSet" && set["spec"]["selector"]["matchLabels"][PLATFORM_LABEL].is_null()
+        };
         let used = self.workloads().filter(has_chart_selector).flat_map(claims_by_pod).flat_map(|(_, claims)| claims);
         let mut names = BTreeSet::from_iter(used);
         for claim in &self.claims {

@@ -9,9 +9,9 @@ use serde_json::Value;
 use super::quorum::{Quorum, has_pods, silence};
 use super::{Findings, Kind, Layer, Problem, listed};
 use crate::observe::live::Workload;
-use crate::observe::rollout::pods_of;
 use crate::observe::metrics::{IS_ACTIVE, Metrics};
 use crate::observe::read::POD;
+use crate::observe::rollout::pods_of;
 use crate::observe::{Fact, Observation, pod};
 
 pub(crate) const LOG_SIZE: &str = "kafka_log_log_size";

@@ -208,7 +208,9 @@ fn progress(observation: &Observation, findings: &mut Findings) -> (Fact<Option<
             (Some(forward), _) => {
                 &format!("Finish the rollback. If the older version does not start, go forward again: `{forward}`.")
             }
-            (_, Some(name)) => &format!("When you are sure that you need no rollback, apply again with `--accept {name}`."),
+            (_, Some(name)) => {
+                &format!("When you are sure that you need no rollback, apply again with `--accept {name}`.")
+            }
             (None, None) => "Run the `cpgen apply` that began the plan again, with the same values or folder.",
         };
         let Observation { platform, namespace, .. } = observation;

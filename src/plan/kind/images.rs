@@ -51,7 +51,8 @@ pub(super) fn switch_edition(now: &State, target: &State, next: &mut Side) {
 pub(in crate::plan) fn pull_secrets(draft: &mut Draft) -> Result<(), Findings> {
     let (now, target, mut next) = draft.sides();
     let (old, new) = (&now.platform.pull_secrets, &target.platform.pull_secrets);
-    let has_new_images = now.kafka_version() != target.kafka_version() || now.platform.metadata != target.platform.metadata;
+    let has_new_images =
+        now.kafka_version() != target.kafka_version() || now.platform.metadata != target.platform.metadata;
     if !has_new_images || new.iter().all(|name| old.contains(name)) {
         return Ok(());
     }

@@ -35,7 +35,8 @@ pub(in crate::plan) fn stages(draft: &mut Draft) -> Result<(), Findings> {
         for key in ["version", "image", "quorum", "metadataVersion"] {
             next.take(&["kraft", key], &start.side);
         }
-        let inherits_other = start.values.kraft.version.is_none() && start.values.platform.version != *start.kafka_version();
+        let inherits_other =
+            start.values.kraft.version.is_none() && start.values.platform.version != *start.kafka_version();
         if inherits_other && draft.style == Style::Change || !start.version(&start.values.kraft.version).has_kraft() {
             next.set(&["kraft", "version"], &*start.kafka_version().0);
         }

@@ -86,7 +86,8 @@ fn random_plans_run_no_third_image() {
         let [old, mut new] = [first, first + 1 + pick(LINES.len() - 1 - first)].map(|line| {
             let ((version, metadata), edition) = (LINES[line], ["community", "enterprise"][pick(2)]);
             let registry = ["", "mirror.example.com"][pick(2)];
-            let pools = if pick(4) == 0 { json!({ "b": { "replicas": 1, "nodeIds": { "first": 100 } } }) } else { json!({}) };
+            let pools =
+                if pick(4) == 0 { json!({ "b": { "replicas": 1, "nodeIds": { "first": 100 } } }) } else { json!({}) };
             json!({
                 "platform": { "version": version, "metadata": metadata, "edition": edition },
                 "images": { "registry": registry },

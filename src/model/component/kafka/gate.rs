@@ -141,7 +141,8 @@ fn check_timeout(context: &Context, findings: &mut Findings) {
         );
         let is_ordered = kafka.rollout.pod_management == PodManagement::OrderedReady;
         let order = if is_ordered { " and kafka.rollout.podManagement" } else { "" };
-        let fix = format!("after the takeover or the roll that needs it, remove kafka.rollGate.giveUpAfterSeconds{order}");
+        let fix =
+            format!("after the takeover or the roll that needs it, remove kafka.rollGate.giveUpAfterSeconds{order}");
         context.warning(findings, "gate-timeout", &["kafka", "rollGate", "giveUpAfterSeconds"], sentence, fix);
     }
 }
