@@ -1,7 +1,7 @@
 use std::collections::HashSet;
 
 use indexmap::IndexMap;
-use kafka_verdict::property::{Mistake, Server, Version, judge, judge_name};
+use kafka_verdict::property::{Mistake, Server, Version, beside_others, judge, judge_name};
 use kube_verdict::source::Findings;
 
 use super::{Context, InstancePlan};
@@ -14,7 +14,9 @@ pub fn check(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
     let version = context.version(&plan.workload.version);
     check_config(context, server, &version, &plan.section, &plan.workload.config, findings);
     for name in plan.workload.config_from_secrets.keys() {
-        let mistake = judge_name(mode(context, server, &plan.section), of_kafka(&version), name);
+        let (server, version) = (mode(context, server, &plan.section), of_kafka(&version));
+        let mistake = judge_name(server, version, name)
+            .and_then(|mistake| beside_others(mistake, server, version, name, |other| plan.workload.sets(other)));
         report(context, &[&plan.section[..], &["configFromSecrets", name]].concat(), mistake, findings);
     }
 }
@@ -33,7 +35,9 @@ pub fn check_config(
     for (name, value) in config {
         let path = [section, &["config", name]].concat();
         if !derived.contains(&path.join(".")) {
-            let mut mistake = judge(mode(context, server, section), of_kafka(version), name, value);
+            let (reader, version) = (mode(context, server, section), of_kafka(version));
+            let mut mistake = judge(reader, version, name, value)
+                .and_then(|mistake| beside_others(mistake, reader, version, name, |other| config.contains_key(other)));
             // Nothing says which version an external Kafka has.
             if let Some(mistake) = &mut mistake
                 && server == Server::Topic

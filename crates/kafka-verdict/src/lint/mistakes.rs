@@ -9,7 +9,7 @@ use kube_verdict::verdict::Found;
 
 use super::{Configuration, Setting};
 use crate::platform::connector;
-use crate::property::{Mistake, Server, Version, find, judge, judge_name};
+use crate::property::{MISSING_PREFIX, Mistake, Server, Version, beside_others, find, judge, judge_name};
 
 pub const LAST_WITH_ZOOKEEPER: Version = Version { major: 3, minor: 9 };
 
@@ -19,6 +19,18 @@ pub fn found(source: &Arc<Source>, configuration: &Configuration) -> Vec<Found> 
     // A connector has other properties than its worker.
     let is_connector = configuration.settings.iter().any(|setting| setting.name == connector::CLASS);
     let last: HashMap<&str, &Setting> = configuration.settings.iter().map(|one| (one.name.as_str(), one)).collect();
+    let version = configuration.version.unwrap_or(LAST_WITH_ZOOKEEPER).max(Version::OLDEST);
+    let has_empty_zookeeper =
+        last.get("zookeeper.connect").is_some_and(|one| one.value.as_deref().is_none_or(str::is_empty));
+    let is_reported = |mistake: &Mistake| match mistake.rule {
+        // It still works in this version.
+        "deprecated-property" => false,
+        // A chart for both modes turns ZooKeeper off with an empty address, and leaves its other settings.
+        "zookeeper-property" => !has_empty_zookeeper,
+        // Another rule names the right variable.
+        MISSING_PREFIX => !configuration.is_of_image,
+        _ => true,
+    };
     let found = configuration.settings.iter().filter(|setting| !is_harmless(setting)).filter_map(|setting| {
         let own = || match configuration.version {
             _ if last[setting.name.as_str()].value != setting.value => Some(repeated(&setting.name)),
@@ -27,8 +39,8 @@ pub fn found(source: &Arc<Source>, configuration: &Configuration) -> Vec<Found> 
             Some(version) => mistake(server, version.max(Version::OLDEST), setting),
             None => without_version(server, configuration.is_of_image, setting),
         };
-        // A deprecated property still works in this version.
-        let own = || own().filter(|mistake| mistake.rule != "deprecated-property");
+        let is_set = |name: &str| last.contains_key(name);
+        let own = || beside_others(own().filter(is_reported)?, server, version, &setting.name, is_set);
         let mistake = match setting.mistake.clone() {
             // The line explains the mistake best, and the value says whether the server starts.
             Some(misread) if own().is_some_and(|own| own.severity == Severity::Error) => {
@@ -113,11 +125,16 @@ fn without_version(server: Server, is_of_image: bool, setting: &Setting) -> Opti
     if new.rule == old.rule { Some(new) } else { Some(old).filter(|old| old.severity == Severity::Warning) }
 }
 
-/// True for removed properties of Connect with the value that is in force anyway. Many files still have them.
+/// True for ignored properties with the value that is in force anyway. Many files still have them.
 fn is_harmless(setting: &Setting) -> bool {
     const JSON: &str = "org.apache.kafka.connect.json.JsonConverter";
-    const SAME: [(&str, &str); 3] =
-        [("rest.port", "8083"), ("internal.key.converter", JSON), ("internal.value.converter", JSON)];
+    const SAME: [(&str, &str); 4] = [
+        ("rest.port", "8083"),
+        ("internal.key.converter", JSON),
+        ("internal.value.converter", JSON),
+        // Older charts of Bitnami have this spelling.
+        ("log.retention.check.intervals.ms", "300000"),
+    ];
     // An empty `KAFKA_PORT` replaces the variable that Kubernetes adds for a Service called `kafka`.
     let is_unset =
         setting.name == "port" && setting.path.ends_with("env") && setting.value.as_deref().is_none_or(str::is_empty);

@@ -8,6 +8,8 @@ use crate::properties::unquoted;
 /// Nobody writes a longer name.
 const LONGEST: usize = 250;
 
+pub(crate) const MISSING_PREFIX: &str = "missing-prefix";
+
 /// Returns what is wrong with a property, if anything is. `version` is that of Kafka, also for the servers of
 /// Confluent.
 ///
@@ -46,6 +48,7 @@ pub fn judge_name(server: Server, version: Version, name: &str) -> Option<Mistak
         None => of_variable(server, version, name)
             .or_else(|| other_version(server, version, name))
             .or_else(|| misplaced(server, version, name))
+            .or_else(|| lacks_prefix(server, version, name))
             .or_else(|| mistyped(server, version, name))
             .or_else(|| refused_as_unknown(server, version, name))?,
     };
@@ -56,6 +59,37 @@ pub fn judge_name(server: Server, version: Version, name: &str) -> Option<Mistak
         return Some(Mistake { severity: Severity::Warning, sentence, fix, ..mistake });
     }
     Some(Mistake { severity: if must_know(server, name) { Severity::Error } else { Severity::Warning }, ..mistake })
+}
+
+/// Adapts the mistake in a name to the other properties of the server, so that no fix overwrites one that `is_set`.
+pub fn beside_others(
+    mistake: Mistake,
+    server: Server,
+    version: Version,
+    name: &str,
+    is_set: impl Fn(&str) -> bool,
+) -> Option<Mistake> {
+    let (offered, is_guess) = match mistake.rule {
+        "unknown-property" => match meant_by_variable(server, version, name) {
+            Some(meant) => (Some(meant), false),
+            None => (nearest(server, version, name).map(|(near, _)| near), true),
+        },
+        MISSING_PREFIX => (with_prefix(server, version, name), true),
+        "removed-property" | "deprecated-property" => (renamed::successor(name).map(str::to_owned), false),
+        "topic-property" => (renamed::of_broker(name).map(str::to_owned), false),
+        "broker-property" => (renamed::of_topic(name).map(str::to_owned), false),
+        _ => (None, false),
+    };
+    let candidates = match offered.as_deref() {
+        Some("log.dir" | "log.dirs") => vec!["log.dirs", "log.dir"],
+        other => Vec::from_iter(other),
+    };
+    let Some(taken) = candidates.into_iter().find(|candidate| is_set(candidate)) else { return Some(mistake) };
+    // Who has written the right name too means something else with this one.
+    if is_guess && mistake.severity == Severity::Warning {
+        return None;
+    }
+    Some(Mistake { fix: format!("remove it: `{taken}` is set already"), ..mistake })
 }
 
 /// Kafka refuses a property of a topic or group that it does not know. The tables miss some of Confluent's.
@@ -107,10 +141,14 @@ fn listener_in_capitals(name: &str) -> Option<Mistake> {
 
 /// Reports the name of a variable for an image, such as `KAFKA_LOG_RETENTION_MS`.
 fn of_variable(server: Server, version: Version, name: &str) -> Option<Mistake> {
-    let meant = crate::properties::of_variable(name.strip_prefix("KAFKA_")?);
-    known(server, version, &meant)?;
+    let meant = meant_by_variable(server, version, name)?;
     let sentence = format!("`{}` is a variable for images, and not a property", excerpt(name));
     Some(Mistake::warning("unknown-property", sentence, format!("write `{meant}`")))
+}
+
+fn meant_by_variable(server: Server, version: Version, name: &str) -> Option<String> {
+    let meant = crate::properties::of_variable(name.strip_prefix("KAFKA_")?);
+    known(server, version, &meant).map(|_| meant)
 }
 
 /// Reports a property that only older or newer versions know.
@@ -153,21 +191,51 @@ fn misplaced(server: Server, version: Version, name: &str) -> Option<Mistake> {
     Some(Mistake::warning("topic-property", sentence, format!("write `{broker}`, the default for all topics")))
 }
 
+/// Reports a property that a server reads only below a prefix.
+fn lacks_prefix(server: Server, version: Version, name: &str) -> Option<Mistake> {
+    let meant = with_prefix(server, version, name)?;
+    let is_secret = known(server, version, &meant)?.1.kind == Type::Password;
+    let sentence = format!("`{name}` has no effect: {} reads it only with a prefix", server.title(version));
+    Some(Mistake { is_secret, ..Mistake::warning(MISSING_PREFIX, sentence, format!("write `{meant}`")) })
+}
+
+fn with_prefix(server: Server, version: Version, name: &str) -> Option<String> {
+    let begins_with = |starts: &[&str]| starts.iter().any(|start| name.starts_with(start));
+    let is_for = |client| table::find(client, version, name).is_some();
+    let prefixes: &[&str] = match server {
+        Server::ControlCenter if begins_with(&["security.protocol", "sasl.", "ssl."]) => {
+            &["confluent.controlcenter.streams."]
+        }
+        // The HTTP server and plugins read these as they are.
+        _ if begins_with(&["ssl.", "config.providers", "metric", "confluent.", "security.providers"]) => &[],
+        Server::SchemaRegistry if name.contains('.') => &["schema.registry.", "kafkastore."],
+        Server::RestProxy if is_for(Server::Producer) && is_for(Server::Consumer) => &["client."],
+        Server::RestProxy => &["producer.", "consumer."],
+        Server::Ksql if name.contains('.') => &["ksql."],
+        _ => &[],
+    };
+    prefixes.iter().map(|prefix| format!("{prefix}{name}")).find(|full| known(server, version, full).is_some())
+}
+
 /// Reports a name that is very close to a known one.
 fn mistyped(server: Server, version: Version, name: &str) -> Option<Mistake> {
     // Plugins may read the properties of other programs.
     if Server::ALL.iter().any(|other| table::find(*other, version, name).is_some()) {
         return None;
     }
-    let near_in = |scope: &Scope| {
+    let (near, is_secret) = nearest(server, version, name)?;
+    let sentence = format!("{} has no property `{}`", server.title(version), excerpt(name));
+    Some(Mistake { is_secret, ..Mistake::warning("unknown-property", sentence, format!("write `{near}`")) })
+}
+
+/// Returns the known name that is very close, and whether its value is a secret.
+fn nearest(server: Server, version: Version, name: &str) -> Option<(String, bool)> {
+    scopes(server, name).iter().find_map(|scope: &Scope| {
         let near = near::nearest(scope.server, version, &scope.name, name.starts_with("confluent."));
         let near = near.or_else(|| renamed::expected(scope.server, version, &scope.name))?;
         let is_secret = table::find(scope.server, version, near).is_some_and(|found| found.kind == Type::Password);
         Some((scope.full(near), is_secret))
-    };
-    let (near, is_secret) = scopes(server, name).iter().find_map(near_in)?;
-    let sentence = format!("{} has no property `{}`", server.title(version), excerpt(name));
-    Some(Mistake { is_secret, ..Mistake::warning("unknown-property", sentence, format!("write `{near}`")) })
+    })
 }
 
 fn refused_as_unknown(server: Server, version: Version, name: &str) -> Option<Mistake> {

@@ -11,6 +11,9 @@ mod unit;
 mod value;
 mod version;
 
+pub(crate) use judge::MISSING_PREFIX;
+#[doc(hidden)]
+pub use judge::beside_others;
 pub use judge::{judge, judge_name};
 pub use mistake::Mistake;
 pub(crate) use renamed::of_broker;
