@@ -1,6 +1,7 @@
 //! The crate gives the answers of Kafka. `proof/properties/` asks Kafka itself.
 
 mod changes;
+mod charts;
 mod combinations;
 mod conflicting_settings;
 mod files;

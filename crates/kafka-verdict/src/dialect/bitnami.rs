@@ -3,6 +3,9 @@
 /// The prefix of the variables that it turns into properties.
 pub const PREFIX: &str = "KAFKA_CFG_";
 
+/// The folder for the logs of the server. In other images, this variable sets `log.dir`.
+pub(crate) const LOG_FOLDER: &str = "KAFKA_LOG_DIR";
+
 /// Variables that it also reads with the prefix `KAFKA_`.
 const OLDER: [&str; 33] = [
     "ADVERTISED_LISTENERS",

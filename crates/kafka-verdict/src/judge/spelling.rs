@@ -8,3 +8,8 @@ pub fn slip<'n>(name: &str, known: impl Iterator<Item = &'n str>) -> Option<&'n 
     let distances = known.filter(is_close).map(|other| (strsim::osa_distance(name, other), other));
     distances.filter(|(distance, _)| *distance <= most).min().map(|(_, other)| other)
 }
+
+/// True if the author of one label value may have meant the other.
+pub fn is_alike(value: &str, other: &str) -> bool {
+    value.contains(other) || other.contains(value) || slip(value, [other].into_iter()).is_some()
+}

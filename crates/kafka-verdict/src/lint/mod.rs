@@ -11,6 +11,7 @@ mod file;
 mod interpolation;
 mod misread;
 mod mistakes;
+mod namespaces;
 mod objects;
 mod part;
 mod place;
@@ -31,8 +32,8 @@ use serde_json::Value;
 
 use crate::judge::faults;
 pub use crate::judge::{At, Fault};
-use crate::platform::Platform;
 pub use crate::platform::process::Program;
+use crate::platform::{Manifest, Platform};
 use crate::property::{Mistake, Server, Version};
 pub use file::{has_only_settings, has_plain_name, is_plain};
 use interpolation::Project;
@@ -189,10 +190,12 @@ fn examined(source: &Arc<Source>, mut outcomes: Vec<Outcome>, exceptions: &Excep
 fn together(parts: &[Part]) -> (Vec<Vec<Found>>, HashSet<usize>) {
     let mut found: Vec<Vec<Found>> = parts.iter().map(|_| Vec::new()).collect();
     let mut with_process = HashSet::new();
-    let mut judge = |platform: &Platform, owners: &HashMap<*const Id, usize>| {
+    let mut judge = |platform: &Platform, objects: &[Manifest], owners: &HashMap<*const Id, usize>| {
         let judged = platform.processes.iter().chain(platform.connectors.iter().map(|one| &one.process));
         with_process.extend(judged.filter_map(|one| owners.get(&std::ptr::from_ref(one.id))));
-        for fault in compose::without_guesses(platform, faults(platform)) {
+        let mut certain = faults(platform);
+        namespaces::keep_certain(&mut certain, objects);
+        for fault in compose::without_guesses(platform, certain) {
             let Some(owner) = owners.get(&std::ptr::from_ref(fault.id)) else { continue };
             let (at, one) = place::found(parts, *owner, fault);
             found[at].push(one);
@@ -211,13 +214,14 @@ fn together(parts: &[Part]) -> (Vec<Vec<Found>>, HashSet<usize>) {
     let has_alternatives = !objects.iter().all(|(_, (id, _))| seen.insert(id));
     let source = |at: usize| std::ptr::from_ref(parts[at].source);
     for platform in objects.chunk_by(|(a, _), (b, _)| !has_alternatives || source(*a) == source(*b)) {
-        judge(&Platform::read(platform.iter().map(|(_, (id, value))| (id, value))), &owners);
+        let manifests: Vec<Manifest> = platform.iter().map(|(_, (id, value))| (id, value)).collect();
+        judge(&Platform::read(manifests.iter().copied()), &manifests, &owners);
     }
     for (at, part) in parts.iter().enumerate().filter(|(_, part)| !part.is_object) {
         let owners = part.manifests.iter().map(|(id, _)| (std::ptr::from_ref(id), at)).collect();
         let mut platform = Platform::read(part.manifests.iter().map(|(id, value)| (id, value)));
         part.process().into_iter().for_each(|process| platform.add(process));
-        judge(&platform, &owners);
+        judge(&platform, &[], &owners);
     }
     (found, with_process)
 }

@@ -258,7 +258,8 @@ impl<'o> Platform<'o> {
     /// True if a selector of a Service finds the pods of any workload, or if there are too many to say.
     pub fn has_pods(&self, service: &Id, selector: Option<&Value>) -> bool {
         let is_found = |(namespace, labels): &(&str, &Value)| {
-            *namespace == service.namespace && texts(selector).all(|(key, value)| labels[key] == value)
+            let can_meet = *namespace == service.namespace || namespace.is_empty() || service.namespace.is_empty();
+            can_meet && texts(selector).all(|(key, value)| labels[key] == value)
         };
         self.pods.len() > 1000 || self.pods.iter().any(is_found)
     }

@@ -324,10 +324,14 @@ fn process<'o>(
     let of_pod: Properties = texts(&[cpgen::POD_FILE]).flat_map(pairs).collect();
     // The name of the image counts more than variables, which people copy from one server to another.
     let named = PROGRAMS.iter().filter(|signs| signs.is_of(image) && signs.program != Program::Kafka);
+    let has_bitnami_variables = variables.keys().any(|name| name.starts_with(bitnami::PREFIX));
     let (signs, properties) = named.chain(&PROGRAMS).find_map(|signs| {
         let mut properties = Properties::new();
         // The start scripts of cpgen turn no variable into a property.
         for (name, value) in variables.iter().filter(|_| !variables.contains_key(cpgen::CHECKSUM_VARIABLE)) {
+            if has_bitnami_variables && name == bitnami::LOG_FOLDER {
+                continue;
+            }
             if let Some(rest) = name.strip_prefix(signs.prefix) {
                 let of_bitnami = name.strip_prefix(bitnami::PREFIX);
                 properties.insert(of_variable(of_bitnami.unwrap_or(rest)), as_written(value));

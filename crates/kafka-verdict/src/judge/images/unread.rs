@@ -66,8 +66,13 @@ fn options<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         let is_used = process.variables.values().any(|other| other != value && other.contains(value.as_str()));
         let setting = if value.contains("-Xmx") { "heap" } else { "jvmOptions" };
         let own_key = |_: &str| format!("set `{}` in its place", keys::key(process, setting));
+        let fix = if process.variables.contains_key(&right) {
+            format!("add its options to `{right}`")
+        } else {
+            format!("call it `{right}`")
+        };
         (*name != variable(process.program, end) && !is_used)
-            .then(|| ignored(process, name, cpgen::fix(process, &format!("call it `{right}`"), own_key)))
+            .then(|| ignored(process, name, cpgen::fix(process, &fix, own_key)))
     })
 }
 
@@ -145,7 +150,8 @@ fn other_prefix<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         let rest = name.strip_prefix("KAFKA_")?;
         let bare = rest.strip_prefix(OTHER);
         let right = if is_bitnami { format!("KAFKA_{OTHER}{rest}") } else { format!("KAFKA_{}", bare?) };
-        let is_read = if is_bitnami { bitnami::property(name).is_some() } else { bare.is_none() };
+        let is_read =
+            if is_bitnami { bitnami::property(name).is_some() || name == bitnami::LOG_FOLDER } else { bare.is_none() };
         let is_wrong = !is_read && !process.variables.contains_key(&right);
         let property = of_variable(bare.unwrap_or(rest));
         let is_known =

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use kube_verdict::pod::items;
 
 use crate::change::words::quoted;
+use crate::judge::spelling::is_alike;
 use crate::judge::{At, Fault, warning};
 use crate::platform::process::Process;
 use crate::platform::{Manifest, Platform, has_address, pod_of, texts};
@@ -45,11 +46,14 @@ fn nobody<'o>(
         let differing = texts(selector).filter(|(key, value)| one.label(key) != Some(value)).count();
         let targets =
             items(&value["spec"], "ports").filter_map(|port| port.get("targetPort").or(port.get("port"))?.as_i64());
-        let has_port = targets.take(100).any(|port| one.own_ports().contains(&port));
-        let is_close =
-            |(key, value): (&str, &str)| one.label(key).is_some_and(|own| own.contains(value) || value.contains(own));
-        let is_meant = id.name.starts_with(&one.id.name) || has_port && texts(selector).any(is_close);
-        one.namespace() == id.namespace && differing == 1 && is_meant
+        let (targets, ports): (Vec<i64>, _) = (targets.take(100).collect(), one.own_ports());
+        let has_port = targets.iter().any(|port| ports.contains(port));
+        let has_other_ports = !has_port && !targets.is_empty() && !ports.is_empty();
+        let is_close = |(key, value): (&str, &str)| one.label(key).is_some_and(|own| is_alike(own, value));
+        let is_meant =
+            id.name.starts_with(&one.id.name) && !has_other_ports || has_port && texts(selector).all(is_close);
+        // Only an operator knows the labels of its pods.
+        one.is_in_cluster() && one.namespace() == id.namespace && differing == 1 && is_meant
     };
     let near = || platform.processes.iter().take(1000).find(is_near).filter(|_| !platform.has_pods(id, selector));
     let own = own.filter(|own| !own.is_selected(selector) && !platform.has_pods(id, selector)).or_else(near)?;

@@ -7,7 +7,9 @@ use kube_verdict::source::Severity;
 use serde_json::Value;
 
 use super::placement::selects;
+use super::references::of_kind;
 use crate::dialect::cpgen;
+use crate::judge::spelling::is_alike;
 use crate::judge::storage::disks;
 use crate::judge::storage::disks::keeps_data;
 use crate::judge::{At, Fault, found, mistake, probes, warning};
@@ -90,9 +92,10 @@ fn budgets<'o>(platform: &Platform<'o>) -> Vec<Fault<'o>> {
         let processes: Vec<&Process> = near.clone().filter(|one| selects(selector, one)).collect();
         let Some(process) = processes.iter().find(|one| keeps_data(one)).or(processes.first()) else {
             let labels = selector.get("matchLabels");
+            // With `component: broker`, a budget is not meant for the controllers of the same release.
             let is_close = |one: &&Process| {
-                texts(labels)
-                    .any(|(key, value)| one.label(key).is_some_and(|own| own.contains(value) || value.contains(own)))
+                let mut compared = texts(labels).filter_map(|(key, value)| Some((one.label(key)?, value))).peekable();
+                compared.peek().is_some() && compared.all(|(actual, wanted)| is_alike(actual, wanted))
             };
             let close = || {
                 near.clone().find(is_close).filter(|_| {
@@ -100,6 +103,9 @@ fn budgets<'o>(platform: &Platform<'o>) -> Vec<Fault<'o>> {
                 })
             };
             let own = near.clone().find(|one| id.name.trim_end_matches("-pdb") == one.id.name).or_else(close)?;
+            if of_kind(platform, &id.kind, &id.namespace).any(|(_, other)| selects(&other["spec"]["selector"], own)) {
+                return None;
+            }
             let sentence = format!("it does not select the pods of {}, which may all go at once", own.id.name);
             return warns(sentence, "write the labels of the pod template into `selector`");
         };
