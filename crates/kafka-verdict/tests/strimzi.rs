@@ -67,3 +67,43 @@ fn mirrors() {
         ],
     );
 }
+
+#[test]
+fn two_connect_clusters_need_their_own_group_and_topics() {
+    let connect = |namespace: &str, servers: &str, identity: &str| {
+        let object = format!(
+            "{{ apiVersion: kafka.strimzi.io/v1, kind: KafkaConnect, metadata: {{ name: {namespace}, namespace: {namespace} }}, \
+             spec: {{ bootstrapServers: '{servers}', {identity} }} }}"
+        );
+        replace("# objects", &format!("---\n{object}\n# objects"))
+    };
+    let config = "config: { group.id: g, config.storage.topic: c, offset.storage.topic: o, status.storage.topic: s }";
+    let fields = "groupId: g, configStorageTopic: c, offsetStorageTopic: o, statusStorageTopic: s";
+    let first = |identity| connect("a", "bus:9092", identity);
+    let second = |identity| connect("b", "bus.a.svc:9093", identity);
+    check_in(
+        "# objects",
+        [
+            ("connect-group", &[first(config), second(config)]),
+            ("connect-group", &[first(config), second(fields)]),
+            ("connect-group", &[first(""), second("config: { group.id: connect-cluster }")]),
+            (RULE, &[first(""), second("config: { group.id: other }")]),
+            ("", &[first(""), second(fields)]),
+            ("", &[first(config), connect("b", "bus:9092", config)]),
+        ],
+    );
+}
+
+#[test]
+fn values_of_properties_are_scalars() {
+    check_in(
+        &format!("{OPERATORS}---{MIRROR}"),
+        [
+            (RULE, &[replace("# source", "topic.namespace.map: { shop.orders: orders }")]),
+            ("", &[replace("# source", "topic.namespace.map: '{ \"shop.orders\": \"orders\" }'")]),
+            (RULE, &[config("ssl.enabled.protocols: [TLSv1.3]")]),
+            (RULE, &[replace("{ replication.factor: 3 }", "{ replication: { factor: 3 } }")]),
+            ("", &[replace("replicas: 3, config: {}", "replicas: 3, config: { cleanup.policy: [delete] }")]),
+        ],
+    );
+}

@@ -61,3 +61,31 @@ pub fn ignores(config: Config, name: &str) -> bool {
     let lower = name.to_lowercase();
     !is_exception && prefixes.split(' ').any(|prefix| lower.starts_with(prefix))
 }
+
+/// A property that says to which cluster the workers of a KafkaConnect belong.
+pub(crate) struct IdentitySetting {
+    pub property: &'static str,
+    /// The field of `spec` that replaces the property in the API `v1`.
+    pub field: &'static str,
+    /// The value if neither is set.
+    pub default: &'static str,
+}
+
+pub(crate) const CONNECT_IDENTITY: [IdentitySetting; 4] = [
+    IdentitySetting { property: "group.id", field: "groupId", default: "connect-cluster" },
+    IdentitySetting {
+        property: "config.storage.topic",
+        field: "configStorageTopic",
+        default: "connect-cluster-configs",
+    },
+    IdentitySetting {
+        property: "offset.storage.topic",
+        field: "offsetStorageTopic",
+        default: "connect-cluster-offsets",
+    },
+    IdentitySetting {
+        property: "status.storage.topic",
+        field: "statusStorageTopic",
+        default: "connect-cluster-status",
+    },
+];

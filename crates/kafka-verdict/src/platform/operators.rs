@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use super::image::Image;
 use super::process::{Origin, Process, Program, Properties};
+use crate::dialect::strimzi::CONNECT_IDENTITY;
 
 /// Returns the process that an operator makes from a resource.
 pub fn process<'o>(id: &'o Id, value: &'o Value) -> Option<Process<'o>> {
@@ -57,6 +58,10 @@ fn strimzi<'o>(id: &'o Id, value: &'o Value, spec: &'o Value) -> Option<Process<
         "KafkaConnect" => {
             let mut process = plain(Program::Connect, properties(spec.get("config")));
             process.replicas = number(spec, "replicas").unwrap_or(1);
+            for setting in CONNECT_IDENTITY {
+                let written = spec.get(setting.field).and_then(Value::as_str);
+                process.properties.extend(written.map(|name| (setting.property.to_owned(), name.to_owned())));
+            }
             let bootstrap = spec.get("bootstrapServers").and_then(Value::as_str).unwrap_or_default();
             process.properties.insert("bootstrap.servers".to_owned(), bootstrap.to_owned());
             process.image = spec.get("version").and_then(Value::as_str).and_then(Image::of_kafka);

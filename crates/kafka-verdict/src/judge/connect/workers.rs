@@ -2,10 +2,11 @@
 
 use super::{CREATION, first};
 use crate::change::words::quoted;
-use crate::judge::{Fault, found, is_unknown};
-use crate::platform::Platform;
+use crate::dialect::strimzi::CONNECT_IDENTITY;
+use crate::judge::{At, Fault, found, is_unknown, operators};
 use crate::platform::connector::Connector;
 use crate::platform::process::{Origin, Process, Program};
+use crate::platform::{Platform, STRIMZI};
 
 pub const TOPICS: [&str; 3] = ["config.storage.topic", "offset.storage.topic", "status.storage.topic"];
 const RULE: &str = "connector-worker";
@@ -45,30 +46,63 @@ fn state_topics<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
 
 /// Workers of one group share their topics, and those of two groups must not.
 fn group<'o>(process: &Process<'o>, platform: &Platform<'o>) -> Option<Fault<'o>> {
-    let (group, config) = (process.get("group.id")?, process.get(TOPICS[0])?);
-    let others = platform.processes.iter().take(1000).take_while(|one| !std::ptr::eq(*one, process));
-    let others = others.filter(|one| {
-        one.program == Program::Connect && one.get("bootstrap.servers") == process.get("bootstrap.servers")
-    });
-    let mut others = others.filter(|_| process.program == Program::Connect);
-    let shares = |one: &Process| (one.get("group.id") == Some(group), one.get(TOPICS[0]) == Some(config));
-    let same = |one: &Process| {
-        TOPICS.into_iter().find(|name| process.get(name).is_some() && process.get(name) == one.get(name))
+    const GROUP: &str = "group.id";
+    if process.program != Program::Connect {
+        return None;
+    }
+    in_force(process, GROUP).and(in_force(process, TOPICS[0]))?;
+    let earlier = platform.processes.iter().take(1000).take_while(|one| !std::ptr::eq(*one, process));
+    let mut others = earlier.filter(|one| one.program == Program::Connect && have_one_kafka(process, one));
+    others.find_map(|other| {
+        let shares = |name: &str| in_force(process, name).is_some() && in_force(process, name) == in_force(other, name);
+        // An operator treats each resource as a cluster of its own.
+        let are_separate = || {
+            [process, other].iter().all(|one| one.origin == Origin::Operator && one.replicas > 0)
+                || stranger(process, other, platform)
+        };
+        let (property, overlap) = match (shares(GROUP), shares(TOPICS[0])) {
+            (true, true) if are_separate() => {
+                (GROUP, "the same group and topics, so that both run the same connectors")
+            }
+            (true, true) => return None,
+            (true, false) => (GROUP, "the same group, but other topics"),
+            (false, _) => (TOPICS.into_iter().find(|name| shares(name))?, "the same topic, but another group"),
+        };
+        let sentence = format!("{} has {overlap}", other.id.name);
+        if process.get(property).is_none() {
+            let fix = "give each its own `group.id` and storage topics, in place of Strimzi's defaults";
+            return Some(process.warns(operators::RULE, At::Pod("spec"), sentence, fix));
+        }
+        let fix = "workers that share their connectors need the same group and topics, all others need different ones";
+        Some(process.harms("connect-group", property, sentence, fix))
+    })
+}
+
+/// Returns the group or a topic of workers: as it is written, or as Strimzi sets it.
+fn in_force<'p>(workers: &'p Process, property: &str) -> Option<&'p str> {
+    // A resource without an address is a patch.
+    let has_defaults = workers.id.group == STRIMZI && workers.bootstrap().is_some();
+    let setting = CONNECT_IDENTITY.iter().find(|setting| has_defaults && setting.property == property);
+    workers.get(property).or(setting.map(|setting| setting.default))
+}
+
+/// True if two clients connect to the same Service, or else to the same address.
+fn have_one_kafka(client: &Process, other: &Process) -> bool {
+    let target = |client: &Process| {
+        let (host, port) = client.bootstrap()?;
+        let labels: Vec<&str> = host.split('.').collect();
+        Some(match labels[..] {
+            [service] if client.has_pods() => format!("{service}.{}", client.namespace()),
+            [service, namespace] | [service, namespace, "svc", ..] => format!("{service}.{namespace}"),
+            _ => format!("{host}:{port}"),
+        })
     };
-    let other = others.find(|one| match shares(one) {
-        (true, true) => stranger(process, one, platform),
-        (false, false) => same(one).is_some(),
-        _ => true,
-    })?;
-    let (property, sentence) = if shares(other) == (true, true) {
-        ("group.id", format!("{} has the same group and topics, so that both run the same connectors", other.id.name))
-    } else if other.get("group.id") == Some(group) {
-        ("group.id", format!("{} has the same group, but other topics", other.id.name))
-    } else {
-        (same(other).unwrap_or(TOPICS[0]), format!("{} has the same topic, but another group", other.id.name))
-    };
-    let fix = "workers that share their connectors need the same group and topics, all others need different ones";
-    Some(process.harms("connect-group", property, sentence, fix))
+    match (target(client), target(other)) {
+        (None, None) => {
+            client.namespace() == other.namespace() && client.get("bootstrap.servers") == other.get("bootstrap.servers")
+        }
+        (first, second) => first == second,
+    }
 }
 
 /// Returns another workload of the same program and the same brokers. Names that differ by a number only belong together,

@@ -89,28 +89,43 @@ pub fn client((id, value): Manifest, servers: &[Manifest]) -> Option<Wrong> {
     .filter(|_| is_of_clients)
 }
 
-pub fn worker((id, value): Manifest, servers: &[Manifest]) -> Option<Wrong> {
-    let mut names = value["spec"]["config"].as_object().into_iter().flatten().map(|(name, _)| name.as_str());
-    if let Some(name) = names.find(|name| strimzi::ignores(Config::Connect, name)) {
-        return wrong(
-            "config",
-            format!("{} has no effect: Strimzi sets it itself", quoted(name)),
-            "use the field of the resource for it",
-        );
-    }
-    let is_usual = |one: &Value| one["spec"]["config"].get("group.id").or(one["spec"].get("groupId")).is_none();
-    let is_twin = |(other, one): &Manifest| {
-        other.name < id.name
-            && other.namespace == id.namespace
-            && one["spec"]["bootstrapServers"] == value["spec"]["bootstrapServers"]
-            && is_usual(one)
-    };
-    let (other, _) = of_kind(servers, "KafkaConnect").find(is_twin).filter(|_| is_usual(value))?;
+pub fn worker(spec: &Value) -> Option<Wrong> {
+    let name = spec["config"].as_object()?.keys().find(|name| strimzi::ignores(Config::Connect, name))?;
     wrong(
-        "spec",
-        format!("{} has Strimzi's usual group and topics too, so that both run the same connectors", other.name),
-        "give each its own `group.id` and storage topics",
+        "config",
+        format!("{} has no effect: Strimzi sets it itself", quoted(name)),
+        "use the field of the resource for it",
     )
+}
+
+/// Finds a map or a list as the value of a property. Strimzi answers "Unsupported type", although its CRDs take anything.
+pub fn nested_value(kind: &str, spec: &Value) -> Option<Wrong> {
+    const SECTIONS: [&str; 11] = [
+        "kafka",
+        "zookeeper",
+        "cruiseControl",
+        "consumer",
+        "producer",
+        "adminClient",
+        "source",
+        "target",
+        "sourceConnector",
+        "checkpointConnector",
+        "heartbeatConnector",
+    ];
+    let parents = items(spec, "mirrors").chain(items(spec, "clusters")).chain([spec]);
+    let sections = parents.flat_map(|parent| SECTIONS.iter().filter_map(|key| parent.get(key)).chain([parent]));
+    sections.filter_map(|section| section["config"].as_object()).flatten().find_map(|(name, value)| {
+        let (what, fix) = match value {
+            Value::Object(_) => ("a map", "write it in quotes if it is JSON; a name with dots is one key: `a.b: x`"),
+            // The Topic Operator joins the items.
+            Value::Array(_) if kind != "KafkaTopic" => {
+                ("a list", "write it in quotes if it is JSON, or else with commas: `a,b`")
+            }
+            _ => return None,
+        };
+        wrong("config", format!("Strimzi refuses {what} as the value of {}", quoted(name)), fix)
+    })
 }
 
 pub fn connector((id, value): Manifest, servers: &[Manifest]) -> Option<Wrong> {

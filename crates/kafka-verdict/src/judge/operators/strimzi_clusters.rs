@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use kube_verdict::pod::items;
 use serde_json::Value;
 
-use super::strimzi_clients::{client, connector, copies, mirror, served, worker};
+use super::strimzi_clients::{client, connector, copies, mirror, nested_value, served, worker};
 use super::{RULE, Wrong, wrong};
 use crate::change::words::quoted;
 use crate::judge::jvm::memory;
@@ -23,7 +23,7 @@ pub fn of_objects<'o>(platform: &Platform<'o>) -> Vec<Fault<'o>> {
         let spec = &value["spec"];
         let found = match id.kind.as_str() {
             "Kafka" => vec![pools(*one, &servers), versions(&spec["kafka"]), listeners(&spec["kafka"]), features(spec)],
-            "KafkaConnect" => vec![client(*one, &servers), worker(*one, &servers)],
+            "KafkaConnect" => vec![client(*one, &servers), worker(spec)],
             "KafkaBridge" => vec![client(*one, &servers)],
             "KafkaConnector" => vec![connector(*one, &servers)],
             "KafkaMirrorMaker2" => vec![mirror(spec), copies(spec, &id.namespace, platform)],
@@ -36,7 +36,10 @@ pub fn of_objects<'o>(platform: &Platform<'o>) -> Vec<Fault<'o>> {
             _ => vec![served(*one, &servers)],
         };
         let own = spec.get("kafka").unwrap_or(spec);
-        let found = found.into_iter().chain([storage(own), loggers(own), maps(own, &id.namespace, platform)]).flatten();
+        let found = found
+            .into_iter()
+            .chain([nested_value(&id.kind, spec), storage(own), loggers(own), maps(own, &id.namespace, platform)])
+            .flatten();
         faults.extend(found.map(|(field, sentence, fix)| warning(id, RULE, At::Pod(field), sentence, fix)));
         faults.extend(memory::of_strimzi_sections(*one));
     }
