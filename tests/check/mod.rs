@@ -2,6 +2,7 @@
 
 mod compose;
 mod custom_schemas;
+mod helps;
 mod lint;
 mod mistakes;
 mod newer_versions;

@@ -57,3 +57,36 @@ pub fn judge_replicas(
     let fix = format!("set `{MIN_ISR}` to {}", (replicas - 1).max(1));
     Some((MIN_ISR, mistake(severity, "insync-replicas", sentence, fix)))
 }
+
+/// What somebody means who writes a glob or a regular expression where Kafka takes a name or a prefix.
+#[doc(hidden)]
+#[derive(Debug, PartialEq)]
+pub enum Pattern {
+    All,
+    Prefix(String),
+    /// No single name or prefix says the same.
+    Other,
+}
+
+impl Pattern {
+    /// Returns `None` for a plain name. `shop.*` is read as a glob, which matches fewer names than the regular expression.
+    pub fn read(text: &str) -> Option<Pattern> {
+        if !text.contains('*') && !text.contains(".+") && !text.starts_with('^') {
+            return None;
+        }
+        let bare = text.trim_start_matches('^').trim_end_matches('$');
+        let is_expression =
+            |start: &&str| bare != text || start.contains('\\') || !start.ends_with(char::is_alphanumeric);
+        let start =
+            bare.strip_suffix(".*").filter(is_expression).or(bare.strip_suffix(".+")).or(bare.strip_suffix('*'));
+        let Some(start) = start else { return Some(Pattern::Other) };
+        let prefix = start.trim_end_matches('*').replace("\\.", ".").replace("[.]", ".").replace("\\-", "-");
+        Some(if prefix.is_empty() {
+            Pattern::All
+        } else if prefix.contains(['*', '+', '?', '|', '(', '[', '\\']) {
+            Pattern::Other
+        } else {
+            Pattern::Prefix(prefix)
+        })
+    }
+}

@@ -189,7 +189,9 @@ pub fn replicas(text: &str) -> Result<(), FormatError> {
     if text == "0" {
         return Err(FormatError {
             sentence: "a component with 0 replicas does not run".into(),
-            fix: "write `enabled: false` instead, which keeps the other settings".into(),
+            fix: "to stop its pods and keep its Services and disks, leave `replicas` as it was, and add `{ target: { kind: KIND, \
+                  name: NAME }, merge: { spec: { replicas: 0 } } }` for its StatefulSet or Deployment to `patches`; `enabled: false` \
+                  removes a component".into(),
         });
     }
     whole(text, 1, 1000, "a number of replicas")

@@ -139,7 +139,7 @@ impl<'de> SeqAccess<'de> for Items<'_> {
             return Ok(None);
         };
         let path = Path::Index(&self.parent.path, index);
-        let item = Item { tree, path, role: Role::Other, literal: true, part: tree, ..*self.parent };
+        let item = Item { tree, parent: None, path, role: Role::Other, literal: true, part: tree, ..*self.parent };
         item.checked(seed.deserialize(item)).map(Some)
     }
 

@@ -22,6 +22,8 @@ pub(super) enum Role {
 pub(super) struct Item<'a> {
     pub(super) reader: &'a Reader<'a>,
     pub(super) tree: &'a Tree,
+    /// The map that has this node.
+    pub(super) parent: Option<&'a Tree>,
     pub(super) path: Path<'a>,
     pub(super) role: Role,
     /// True if null is a value here. Nothing is layered inside of a list, so a null removes nothing there.
@@ -32,13 +34,13 @@ pub(super) struct Item<'a> {
 
 impl<'a> Item<'a> {
     pub(super) fn top(reader: &'a Reader<'a>, tree: &'a Tree) -> Item<'a> {
-        Item { reader, tree, path: Path::Top, role: Role::Other, literal: false, part: tree }
+        Item { reader, tree, parent: None, path: Path::Top, role: Role::Other, literal: false, part: tree }
     }
 
     /// Returns the value of an entry of this map.
     pub(super) fn child(&'a self, key: &'a str, entry: &'a Entry, role: Role) -> Item<'a> {
         let tree = &entry.value;
-        Item { tree, path: Path::Key(&self.path, key), role, part: tree, ..*self }
+        Item { tree, parent: Some(self.tree), path: Path::Key(&self.path, key), role, part: tree, ..*self }
     }
 
     /// Returns the built-in default of the field `key`.

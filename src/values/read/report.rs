@@ -57,6 +57,9 @@ impl Item<'_> {
 
     /// Returns the fix for a value that must be a map with these fields.
     pub(super) fn settings_fix(&self, fields: &[&str]) -> String {
+        if let Some(fix) = self.below_a_name(fields) {
+            return fix;
+        }
         if let Node::Scalar { text, .. } = &self.tree.node
             && fields.contains(&"enabled")
         {
@@ -72,6 +75,21 @@ impl Item<'_> {
             }
             _ => "write `key: value` lines below it, or `{}`".to_owned(),
         }
+    }
+
+    /// Returns the fix for a setting in the place of a name: `storage.size` for `storage.disk0.size`.
+    fn below_a_name(&self, fields: &[&str]) -> Option<String> {
+        let (Path::Key(_, key), Role::Other, Node::Map(siblings)) = (self.path, self.role, &self.parent?.node) else {
+            return None;
+        };
+        let synonyms = self.reader.formats.synonyms.iter().filter(|(word, _)| is_same(word, key));
+        let field = [key].into_iter().chain(synonyms.map(|(_, path)| *path)).find(|name| fields.contains(name))?;
+        let named = siblings.iter().filter(|(_, entry)| matches!(entry.value.node, Node::Map(_)));
+        let paths: Vec<String> = named.take(MOST_NAMES).map(|(name, _)| format!("{}.{field}", quoted(name))).collect();
+        Some(
+            write_one_of(&paths)
+                .unwrap_or_else(|| format!("the keys here are names that you choose: write `NAME.{field}`")),
+        )
     }
 
     /// Reports a key that is too long for YAML readers.
@@ -128,12 +146,7 @@ impl Item<'_> {
             .filter_map(|(name, section)| Some(format!("{name}.{}{rest}", known(&section.value.node)?)))
             .take(MOST_NAMES)
             .collect();
-        let names: Vec<&str> = paths.iter().map(String::as_str).collect();
-        match names.as_slice() {
-            [] => None,
-            [path] => Some(format!("write `{path}`")),
-            _ => Some(format!("write one of {}", listed(&names))),
-        }
+        write_one_of(&paths)
     }
 
     /// Reports a word that is not one of the choices.
@@ -195,6 +208,15 @@ impl Item<'_> {
         }
         self.reader.unusable.borrow_mut().insert(self.part);
         Stop::Reported
+    }
+}
+
+fn write_one_of(paths: &[String]) -> Option<String> {
+    let paths: Vec<&str> = paths.iter().map(String::as_str).collect();
+    match paths.as_slice() {
+        [] => None,
+        [path] => Some(format!("write `{path}`")),
+        _ => Some(format!("write one of {}", listed(&paths))),
     }
 }
 

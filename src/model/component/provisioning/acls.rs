@@ -1,6 +1,6 @@
 //! Permissions of users.
 
-use kafka_verdict::topic::judge_name;
+use kafka_verdict::topic::{Pattern, judge_name};
 use kube_verdict::source::{Findings, excerpt};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -204,13 +204,18 @@ fn check_name(context: &Context, path: &[&str], resource: &Resource, findings: &
     if *name == ALL && !is_prefix {
         return;
     }
-    if let Some(start) = name.strip_suffix(ALL) {
-        let sentence = format!("`{}` stands only for a {kind} with a star in its name", excerpt(name));
-        let fix = match start {
-            "" => format!("write `{kind}: \"*\"`"),
-            _ => format!("write `{kind}Prefix: {}`", excerpt(start)),
+    if let Some(pattern) = Pattern::read(name) {
+        let sentence = format!("Kafka takes `{}` literally, and not as a pattern", excerpt(name));
+        let fix = match pattern {
+            Pattern::All => format!("write `{kind}: \"*\"`"),
+            Pattern::Prefix(prefix) => format!("write `{kind}Prefix: {}`", excerpt(&prefix)),
+            Pattern::Other => format!("write one ACL for each name, or for each beginning with `{kind}Prefix`"),
         };
-        return context.error(findings, RULE, &path, sentence, fix);
+        // Only the names of topics cannot have such characters.
+        if *kind == "topic" || name.ends_with(ALL) {
+            return context.error(findings, RULE, &path, sentence, fix);
+        }
+        return context.warning(findings, RULE, &path, sentence, fix);
     }
     if name.is_empty() {
         let fix = format!("write one, or `{kind}: \"*\"` for all");

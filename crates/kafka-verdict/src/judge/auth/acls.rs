@@ -10,6 +10,7 @@ use crate::judge::spelling::slip;
 use crate::judge::{At, Fault, warning};
 use crate::platform::process::Process;
 use crate::platform::{Platform, STRIMZI};
+use crate::topic::Pattern;
 
 const RULE: &str = "user-rights";
 
@@ -21,6 +22,8 @@ struct Acl<'v> {
     operations: Vec<&'v str>,
     host: &'v str,
     is_denied: bool,
+    /// False for an ACL of values, whose name cpgen has checked.
+    is_of_strimzi: bool,
 }
 
 impl<'v> Acl<'v> {
@@ -35,6 +38,7 @@ impl<'v> Acl<'v> {
             operations: items(acl, "operations").chain(acl.get("operation")).filter_map(Value::as_str).collect(),
             host: acl["host"].as_str().unwrap_or("*"),
             is_denied: text(&acl["permission"], &acl["type"]) == Some("deny"),
+            is_of_strimzi: resource.is_object(),
         })
     }
 
@@ -84,9 +88,18 @@ fn judge(user: &Value, quotas: &Value, namespace: &str, platform: &Platform) -> 
 
 fn names(acls: &[Acl], namespace: &str, platform: &Platform) -> Option<(String, String)> {
     acls.iter().find_map(|acl| {
-        if acl.name.ends_with('*') && (acl.name != "*" || acl.is_prefix) {
-            let sentence = format!("{} stands only for names with a star in them", quoted(acl.name));
-            return Some((sentence, "write the beginning of the names, with `patternType: prefix`".to_owned()));
+        if acl.is_of_strimzi
+            && (acl.name != "*" || acl.is_prefix)
+            && let Some(pattern) = Pattern::read(acl.name)
+        {
+            let fix = match pattern {
+                Pattern::All => "write `name: \"*\"` with `patternType: literal`".to_owned(),
+                Pattern::Prefix(prefix) => format!("write {} with `patternType: prefix`", quoted(&prefix)),
+                Pattern::Other => {
+                    "write one ACL for each name, or for each beginning with `patternType: prefix`".to_owned()
+                }
+            };
+            return Some((format!("Kafka takes {} literally, and not as a pattern", quoted(acl.name)), fix));
         }
         if acl.host != "*" && acl.host.parse::<std::net::IpAddr>().is_err() {
             let sentence = format!("Kafka compares single IP addresses, and {} is none", quoted(acl.host));
@@ -158,6 +171,7 @@ fn worker<'o>(process: &Process<'o>, platform: &Platform<'o>) -> Option<Fault<'o
             operations: Vec::new(),
             host: "*",
             is_denied: false,
+            is_of_strimzi: true,
         };
         let is_allowed = acls.iter().any(|one| !one.is_denied && one.covers(&wanted) && one.has(operation));
         let sentence = format!(
