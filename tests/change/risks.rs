@@ -594,3 +594,19 @@ fn all_reports_have_the_risks_and_exit_codes_count_them() {
     let back = folder.run(&["diff", "new.yaml", "old.yaml", "--fail-on", "refused"]);
     assert_eq!((back.code, back.stdout.contains("at risk")), (0, false), "{}", back.stdout);
 }
+
+#[test]
+fn addresses_are_compared_broker_by_broker() {
+    let values = |host: &str, more: &str| {
+        format!(
+            "kafka: {{ listeners: {{ ext: {{ expose: {{ loadBalancer: {{ host: '{host}.a.com' }} }} }} }}, {more} }}"
+        )
+    };
+    let rules = |old: &str, new: &str| between(old, new).into_iter().map(|(rule, _)| rule).collect::<Vec<_>>();
+    let single = |host: &str| format!("brokers: {{ '1': {{ advertise: {{ ext: {{ host: {host}.a.com }} }} }} }}");
+    let (by_id, shifted) = (values("b{id}", ""), "nodeIds: { first: 10 }");
+    assert!(rules(&values("b{ordinal}", ""), &by_id).is_empty());
+    assert!(rules(&values("b{id}", &single("b1")), &by_id).is_empty());
+    assert_eq!(rules(&by_id, &values("b{id}", &single("other"))), ["client-address"]);
+    assert_eq!(rules(&values("b{ordinal}", shifted), &values("b{id}", shifted)), ["client-address"]);
+}

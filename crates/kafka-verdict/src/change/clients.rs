@@ -10,25 +10,29 @@ use super::words::quoted;
 use crate::platform::listener::Listener;
 use crate::platform::process::{Process, Program};
 
+const MOST_BROKERS: i64 = 1000;
+
 pub fn risks(pair: &Pair) -> Vec<Risk> {
     let Pair { old, new, before, .. } = pair;
     if old.program != Program::Kafka || !old.is_broker() {
         return Vec::new();
     }
-    let after = Listener::all(new);
-    let used = of_clients(old, before);
-    let known: BTreeSet<&str> = used.iter().map(|listener| listener.address.as_str()).collect();
-    // Where a listener has moved: single brokers may have addresses of their own.
-    let moved = |from: &Listener| {
-        let mut same = after.iter().filter(|to| to.name == from.name);
-        same.clone().find(|to| !known.contains(to.address.as_str())).or_else(|| same.next())
-    };
-    used.iter().filter_map(|listener| risk(listener, &after, moved(listener), old, new)).collect()
+    let mut risks: Vec<Risk> = Vec::new();
+    let mut reported = BTreeSet::new();
+    // Different patterns can give each broker the same address. Brokers that go are a risk of their own.
+    for index in 0..old.replicas.min(new.replicas).clamp(1, MOST_BROKERS) {
+        let after = Listener::of_broker(new, index);
+        for listener in of_clients(old, index, before) {
+            let found = risk(&listener, &after, index, old, new);
+            risks.extend(found.filter(|risk| reported.insert(risk.sentence.clone())));
+        }
+    }
+    risks
 }
 
 /// Returns the listeners that clients may use, without those that only brokers and controllers use.
-fn of_clients(broker: &Process, side: &Side) -> Vec<Listener> {
-    let mut all = Listener::all(broker);
+fn of_clients(broker: &Process, index: i64, side: &Side) -> Vec<Listener> {
+    let mut all = Listener::of_broker(broker, index);
     all.retain(|one| broker.list("controller.listener.names").all(|name| name != one.name));
     let own = broker.get("inter.broker.listener.name").filter(|_| all.len() > 1);
     let port = |one: &Listener| one.address.rsplit(':').next().unwrap_or_default().to_owned();
@@ -44,21 +48,19 @@ fn of_clients(broker: &Process, side: &Side) -> Vec<Listener> {
     all.into_iter().filter(is_reachable).filter(|one| Some(one.name.as_str()) != own || is_used(one)).collect()
 }
 
-fn risk(
-    listener: &Listener,
-    after: &[Listener],
-    moved: Option<&Listener>,
-    old: &Process,
-    new: &Process,
-) -> Option<Risk> {
+fn risk(listener: &Listener, after: &[Listener], index: i64, old: &Process, new: &Process) -> Option<Risk> {
     let (name, address) = (quoted(&listener.name), quoted(&listener.address));
-    if let Some(same) = after.iter().find(|other| other.address == listener.address) {
+    let dialled = listener.address_of_broker(old, index);
+    // New ids are a risk of their own.
+    let is_same =
+        |other: &&Listener| other.address == listener.address || other.address_of_broker(new, index) == dialled;
+    if let Some(same) = after.iter().find(is_same) {
         let problem = refused((listener, old), (same, new))?;
         let instead = "add a second listener with the new settings, move the clients to it, and then remove this one (in cpgen's \
                        values: `kafka.listeners`)";
         return Some(new.risk(Stake::Service, "client-login", format!("listener {name}: {problem}"), instead));
     }
-    let sentence = match moved {
+    let sentence = match after.iter().find(|other| other.name == listener.name) {
         Some(moved) => format!(
             "listener {name} moves from {address} to {}: clients that use the old address or cannot reach the new one are cut off",
             quoted(&moved.address)

@@ -38,9 +38,9 @@ pub(crate) const STATEMENTS: &str = "statements";
 /// The file with what only a pod knows.
 pub const POD_FILE: &str = "pod.properties";
 
-/// True for the [`POD_FILE`] of a single broker: `pod-0.properties`.
-pub(crate) fn is_of_one_pod(file: &str) -> bool {
-    file.starts_with("pod-") && file.ends_with(".properties")
+/// Returns the id in the name of the [`POD_FILE`] of a single broker: `pod-0.properties`.
+pub(crate) fn broker_of_file(file: &str) -> Option<i64> {
+    file.strip_prefix("pod-")?.strip_suffix(".properties")?.parse().ok()
 }
 
 /// True for a process that begins with a start script of cpgen.

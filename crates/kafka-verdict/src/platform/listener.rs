@@ -13,15 +13,44 @@ pub struct Listener {
 impl Listener {
     /// Returns the listeners that brokers advertise.
     pub fn all(process: &Process) -> Vec<Listener> {
-        let listener = |text: &str| {
-            let (name, address) = text.split_once("://")?;
-            let address = in_cluster(address, process.namespace());
-            Some(Listener { name: name.to_owned(), address, protocol: protocol(process, name) })
-        };
         // Brokers that advertise nothing advertise where they listen.
         let bound = process.get("listeners").filter(|_| process.advertised.is_empty());
         let lists = process.advertised.iter().map(String::as_str).chain(bound);
-        lists.flat_map(|list| list.split(',')).filter_map(|text| listener(text.trim())).collect()
+        lists.flat_map(|list| Listener::read(list, process)).collect()
+    }
+
+    /// Returns the listeners of one broker. `index` is 0 for the first pod.
+    pub fn of_broker(process: &Process, index: i64) -> Vec<Listener> {
+        let single = process.first_id.and_then(|first| process.advertised_by_id.get(&first.saturating_add(index)));
+        let list = single.map(String::as_str).or(process.get("advertised.listeners")).or(process.get("listeners"));
+        Listener::read(list.unwrap_or_default(), process)
+    }
+
+    fn read(list: &str, process: &Process) -> Vec<Listener> {
+        let listener = |text: &str| {
+            let (name, address) = text.trim().split_once("://")?;
+            let address = in_cluster(address, process.namespace());
+            Some(Listener { name: name.to_owned(), address, protocol: protocol(process, name) })
+        };
+        list.split(',').filter_map(listener).collect()
+    }
+
+    /// Returns the address of one broker, with its numbers and its name in place of the placeholders.
+    pub fn address_of_broker(&self, process: &Process, index: i64) -> String {
+        let ordinal = process.ordinals().start.saturating_add(index);
+        let number = |placeholder: &str| match placeholder {
+            "ordinal" => Some(ordinal),
+            "id" => process.first_id?.checked_add(index),
+            sum => sum.strip_suffix("+ordinal")?.parse::<i64>().ok()?.checked_add(ordinal),
+        };
+        let fill = |piece: &str| {
+            let (text, placeholder) = piece.strip_suffix('}')?.rsplit_once('{')?;
+            Some(format!("{text}{}", number(placeholder)?))
+        };
+        let pieces = self.address.split_inclusive('}');
+        let filled: String = pieces.map(|piece| fill(piece).unwrap_or_else(|| piece.to_owned())).collect();
+        let pod = format!("{}-{ordinal}", process.id.name);
+        in_cluster(&filled.replace(&pod, "{pod}"), process.namespace()).replace("{pod}", &pod)
     }
 
     /// Returns a property of this listener, or the one for all listeners.

@@ -169,6 +169,8 @@ pub struct Process<'o> {
     pub variables: Variables,
     /// The values of `advertised.listeners`: for all brokers, then for single ones.
     pub advertised: Vec<String>,
+    /// Those for single brokers.
+    pub advertised_by_id: BTreeMap<i64, String>,
     pub mounts: Vec<Mount>,
     pub cluster_id: Option<String>,
     /// The id of the Kafka node in the first pod.
@@ -208,6 +210,7 @@ impl<'o> Process<'o> {
             advertised: properties.get(ADVERTISED).cloned().into_iter().collect(),
             properties,
             variables: Variables::new(),
+            advertised_by_id: BTreeMap::new(),
             mounts: Vec::new(),
             cluster_id: None,
             first_id,
@@ -368,10 +371,12 @@ fn process<'o>(
         },
     });
     let mut advertised: Vec<String> = properties.get(ADVERTISED).cloned().into_iter().collect();
-    for (_, text) in files.iter().filter(|(name, _)| cpgen::is_of_one_pod(name)) {
-        let own = pairs(text).filter(|(name, _)| name == ADVERTISED).last();
-        advertised.extend(own.map(|(_, value)| value));
+    let mut advertised_by_id = BTreeMap::new();
+    for (broker, text) in files.iter().filter_map(|(name, text)| Some((cpgen::broker_of_file(name)?, text))) {
+        let last = pairs(text).filter(|(name, _)| name == ADVERTISED).last();
+        advertised_by_id.extend(last.map(|(_, listeners)| (broker, listeners)));
     }
+    advertised.extend(advertised_by_id.values().cloned());
     Some(Process {
         id,
         value,
@@ -388,6 +393,7 @@ fn process<'o>(
         properties,
         variables,
         advertised,
+        advertised_by_id,
         mounts: mounts(value, spec, container),
         cluster_id: cluster_id.filter(|id| !id.starts_with('{')),
         first_id: first_id.map(|first: i64| first.saturating_add(number("/spec/ordinals/start").unwrap_or(0))),
