@@ -145,8 +145,8 @@ spec:
   ports:
   - port: PORT
 ";
-    for (port, code, words) in [("${PORT:=80}", 0, "in place of `${PORT}`"), ("$PORT", 1, "whole number")] {
-        let run = Folder::new().feed(&["validate"], service.replace("PORT", port).as_bytes());
+    for (port, code, words) in [("${PORT:=80}", 0, "Skipped: 1"), ("$PORT", 1, "whole number")] {
+        let run = Folder::new().feed(&["validate", "--summary"], service.replace("PORT", port).as_bytes());
         assert!(run.code == code && run.stdout.contains(words), "{port}: {}", run.stdout);
     }
 }
@@ -236,7 +236,7 @@ fn kinds_of_other_projects_are_skipped_beside_kustomizations() {
 }
 
 #[test]
-fn variables_in_labels_are_warnings_and_what_they_hide_is_not_valid() {
+fn objects_with_variables_are_skipped_without_a_finding() {
     let deployment = r#"
 apiVersion: apps/v1
 kind: Deployment
@@ -247,7 +247,11 @@ spec:
 "#;
     let validate = |text: &str| summary(&[("a.yaml", text)], &[]);
     let (code, said) = validate(deployment);
-    assert!(code == 0 && said.contains("warning[label-value]") && said.contains("warning[unsound-selector]"), "{said}");
+    assert!(code == 0 && said.contains("Skipped: 1") && !said.contains("warning"), "{said}");
+    let route = "apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute\nmetadata: {name: a}\nspec: {hostnames: ['a.${DOMAIN}']}";
+    let (code, said) = validate(route);
+    assert!(code == 0 && said.contains("Skipped: 1") && !said.contains("warning"), "{said}");
+    assert_eq!(validate(&format!("{deployment}  replicaz: ${{N}}\n")).0, 1);
     assert_eq!(validate(&deployment.replace(": b}", ": b c}")).0, 1);
     assert_eq!(
         validate(&deployment.replace("\"${TEAM}/a\": b", "kustomize.toolkit.fluxcd.io/substitute: disabled")).0,

@@ -176,7 +176,10 @@ impl Examiner {
                 .faults
                 .iter()
                 .any(|(fault, _)| matches!(fault.rule, "wrong-type" | "bad-value") && !fault.is_warning);
-            judged.faults.retain_mut(|(fault, _)| replaced::keep(fault, resource));
+            judged.faults.retain(|(fault, _)| !replaced::is_encrypted(fault, resource));
+            let is_open = |fault: &Fault| !fault.is_warning && replaced::has_variable(fault, resource);
+            let has_variables = judged.faults.iter().any(|(fault, _)| is_open(fault));
+            judged.faults.retain(|(fault, _)| !is_open(fault));
             examined.unknown |= judged.unknown || self.schemas.is_well_known(resource);
             let has_errors = |judged: &Judged| judged.faults.iter().any(|(fault, _)| !fault.is_warning);
             // Admission comes after all other checks.
@@ -197,14 +200,17 @@ impl Examiner {
                 }
             }
             let is_error = has_errors(&judged);
-            let status = match (is_error, judged.unknown || is_undecoded) {
+            let status = match (is_error, judged.unknown || is_undecoded || has_variables) {
                 (true, _) if resource.kind.is_empty() || resource.api_version.is_empty() => Status::Error,
                 (true, _) => Status::Invalid,
                 (false, true) => Status::Skipped,
                 (false, false) => Status::Valid,
             };
             let found = |(fault, minors)| Found { minors, ..about(&fault, resource.kind, source, source) };
-            let linked = linked.into_iter().map(|fault| (fault, Vec::new()));
+            let linked = linked
+                .into_iter()
+                .filter(|fault| !replaced::has_variable(fault, resource))
+                .map(|fault| (fault, Vec::new()));
             (status, judged.faults.into_iter().chain(linked).map(found).collect())
         };
         examined.valid += usize::from(status == Status::Valid);

@@ -3,22 +3,23 @@
 use crate::schema::{Fault, Resource};
 use crate::yaml::{Content, Node};
 
-/// Drops a fault about an encrypted value, and makes one about a variable a warning. Returns false if it is dropped.
-pub fn keep(fault: &mut Fault, resource: &Resource) -> bool {
-    let is_encrypted = resource.node.get("sops").is_some_and(|sops| sops.get("mac").is_some());
-    let inside = fault.pointer.strip_prefix(&*resource.path.pointer()).unwrap_or_default();
-    if is_encrypted && inside == "/sops" {
+/// True for a fault about what SOPS has encrypted or added.
+pub fn is_encrypted(fault: &Fault, resource: &Resource) -> bool {
+    if resource.node.get("sops").is_none_or(|sops| sops.get("mac").is_none()) {
         return false;
     }
-    let Some(node) = find(resource.node, inside) else { return true };
-    if is_encrypted && node.text().is_some_and(|text| text.starts_with("ENC[")) {
-        return false;
-    }
-    if let Some(variable) = cause(fault, node, resource).filter(|_| !fault.is_warning && is_substituted(resource)) {
-        fault.is_warning = true;
-        fault.fix = format!("put a right value in place of `${{{variable}}}`, for example with `postBuild` of Flux");
-    }
-    true
+    let pointer = pointer_in_object(fault, resource);
+    pointer == "/sops" || find(resource.node, pointer).and_then(Node::text).is_some_and(|text| text.starts_with("ENC["))
+}
+
+/// True for a fault that the value of a variable may resolve.
+pub fn has_variable(fault: &Fault, resource: &Resource) -> bool {
+    let node = find(resource.node, pointer_in_object(fault, resource));
+    is_substituted(resource) && node.is_some_and(|node| cause(fault, node, resource).is_some())
+}
+
+fn pointer_in_object<'f>(fault: &'f Fault, resource: &Resource) -> &'f str {
+    fault.pointer.strip_prefix(&*resource.path.pointer()).unwrap_or_default()
 }
 
 fn is_substituted(resource: &Resource) -> bool {
@@ -29,7 +30,9 @@ fn is_substituted(resource: &Resource) -> bool {
 /// Returns the variable that may cause a fault of `node`.
 fn cause<'n>(fault: &Fault, node: &'n Node, resource: &Resource<'n, '_>) -> Option<&'n str> {
     match fault.rule {
-        "unsound-selector" => inside(node),
+        // No value makes these right.
+        "unknown-field" | "duplicate-object" => None,
+        "unsound-selector" | "dangling-selector" => inside(node),
         "selector-mismatch" => inside(resource.node.get("spec")?.get("selector")?),
         // The faults of labels have the path of their map, and the place of the value.
         "label-key" | "label-value" | "annotation-key" if let Some(entries) = node.entries() => {
