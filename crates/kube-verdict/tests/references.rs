@@ -85,3 +85,55 @@ fn odd_shapes() {
         }
     }
 }
+
+const WEB: &str = "{apiVersion: v1, kind: Service, metadata: {name: front, namespace: a, labels: {app: front}}, \
+                   spec: {selector: {app: shop}, ports: [{name: http, port: 80, targetPort: 8080}]}}";
+
+/// Returns the last field in the path of each fault that an object has beside `WEB` and its pods.
+fn wrong_fields(api_version: &str, kind: &str, body: &str) -> String {
+    let object = format!("{{apiVersion: {api_version}, kind: {kind}, metadata: {{name: x}}, {body}}}");
+    let found = broken(&[PODS, WEB, &object], Scope::Complete);
+    assert!(found.iter().all(|fault| fault.starts_with("~dangling-")), "{found:?}");
+    found.iter().filter_map(|fault| fault.rsplit('.').next()).collect()
+}
+
+#[test]
+fn backends() {
+    for (backend, field) in [
+        ("front, port: {number: 80}", ""),
+        ("front, port: {name: http}", ""),
+        ("front, port: {number: 8080}", "port"),
+        ("front, port: {name: web}", "port"),
+        ("front, port: {name: use-annotation}", ""),
+        ("front, port: {number: '${PORT}'}", ""),
+        ("fronnt", "name"),
+        ("shop", "name"),
+        // These may come from elsewhere.
+        ("front2", ""),
+        ("database", ""),
+    ] {
+        let body = format!("spec: {{rules: [{{http: {{paths: [{{backend: {{service: {{name: {backend}}}}}}}]}}}}]}}");
+        assert_eq!(wrong_fields("networking.k8s.io/v1", "Ingress", &body), field, "{backend}");
+    }
+    for (more, field) in [("", "port"), ("namespace: b", ""), ("kind: ServiceImport", "")] {
+        let body = format!("spec: {{rules: [{{backendRefs: [{{name: front, port: 81, {more}}}]}}]}}");
+        assert_eq!(wrong_fields("gateway.networking.k8s.io/v1", "HTTPRoute", &body), field, "{more}");
+    }
+    assert_eq!(wrong_fields("route.openshift.io/v1", "Route", "spec: {to: {kind: Service, name: fron}}"), "name");
+    let webhooks = "webhooks: [{clientConfig: {service: {name: front, namespace: a, port: 443}}}]";
+    assert_eq!(wrong_fields("admissionregistration.k8s.io/v1", "MutatingWebhookConfiguration", webhooks), "port");
+}
+
+#[test]
+fn monitors() {
+    for (app, port, field) in [
+        ("front", "http", ""),
+        ("front", "metrics", "port"),
+        ("fronnt", "http", "selector"),
+        ("shop", "http", "selector"),
+        ("database", "http", ""),
+    ] {
+        let body = format!("spec: {{selector: {{matchLabels: {{app: {app}}}}}, endpoints: [{{port: {port}}}]}}");
+        assert_eq!(wrong_fields("monitoring.coreos.com/v1", "ServiceMonitor", &body), field, "{app} {port}");
+    }
+}

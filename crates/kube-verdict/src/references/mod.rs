@@ -1,6 +1,9 @@
 //! Mistakes that only several objects together show: a Service that selects no pods, a StatefulSet without its Service,
 //! a node port that is used twice, an object that replaces another. The API server accepts most of these objects.
 
+mod backends;
+mod monitors;
+
 use std::collections::{HashMap, HashSet};
 
 use indexmap::IndexMap;
@@ -31,6 +34,7 @@ pub enum Scope {
 /// Returns the faults of objects that are applied together, each with the index of its object.
 pub fn faults(objects: &[Resource], scope: Scope) -> Vec<(usize, Fault)> {
     let known = Known::new(objects, scope);
+    let backends = backends::Backends::new(objects, &known);
     let mut names = HashSet::new();
     let mut node_ports = HashSet::new();
     let mut faults = Vec::new();
@@ -61,7 +65,8 @@ pub fn faults(objects: &[Resource], scope: Scope) -> Vec<(usize, Fault)> {
                 }
             }
             "StatefulSet" => report(known.service_name(object)),
-            _ => {}
+            "ServiceMonitor" => report(monitors::fault(object, &known)),
+            _ => backends.faults(object).into_iter().for_each(|fault| report(Some(fault))),
         }
     }
     faults
@@ -69,8 +74,7 @@ pub fn faults(objects: &[Resource], scope: Scope) -> Vec<(usize, Fault)> {
 
 /// Returns the node ports of a Service: the index of the port, its number and its protocol.
 fn node_ports_of<'n>(service: &Resource<'n, '_>) -> impl Iterator<Item = (usize, u64, &'n str)> {
-    let ports = service.node.get("spec").and_then(|spec| spec.get("ports")).and_then(Node::list).unwrap_or_default();
-    ports.iter().enumerate().filter_map(|(index, port)| {
+    ports_of(service).iter().enumerate().filter_map(|(index, port)| {
         let Content::Number(number) = &port.get("nodePort")?.content else { return None };
         let number = number.as_u64().filter(|number| *number != 0)?;
         Some((index, number, port.get("protocol").and_then(Node::text).unwrap_or("TCP")))
@@ -178,6 +182,19 @@ impl<'r, 'n, 'a> Known<'r, 'n, 'a> {
         let path = [Step::Field("spec"), Step::Field("selector")];
         Some(service.fault("dangling-selector", &path, "this selector matches no pods", fix).as_warning())
     }
+}
+
+fn ports_of<'n, 'a>(service: &Resource<'n, 'a>) -> &'n [Node<'a>] {
+    service.node.get("spec").and_then(|spec| spec.get("ports")).and_then(Node::list).unwrap_or_default()
+}
+
+/// True if two names differ by one letter in one word. `shop-a` and `shop-b`, or `shop1` and `shop2`, are different things.
+fn is_slip(name: &str, other: &str) -> bool {
+    if name.len() > 100 || name.len().abs_diff(other.len()) > 1 || strsim::osa_distance(name, other) != 1 {
+        return false;
+    }
+    let is_word = |word: &str| word.len() >= 3 && !word.ends_with(|c: char| c.is_ascii_digit());
+    name.split('-').zip(other.split('-')).all(|(left, right)| left == right || is_word(left) && is_word(right))
 }
 
 /// Returns the entries of a map of strings.
