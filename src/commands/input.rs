@@ -31,7 +31,22 @@ pub fn find(input: &Input, output: &mut Output) -> Option<Input> {
         Path::new(USUAL_FILE).exists().then(|| found.files.push(USUAL_FILE.into()))?;
         output.messages.push_str(&format!("using {USUAL_FILE}\n"));
     }
+    for file in found.files.iter().filter(|file| sets_nothing(file)) {
+        let name = if file == Path::new("-") { "standard input".to_owned() } else { file.display().to_string() };
+        let effect = if found.files.len() == 1 && !has_flags(input) { ", so the defaults apply" } else { "" };
+        output.messages.push_str(&format!("note: {} has no values{effect}\n", visible(&name)));
+    }
     Some(found)
+}
+
+/// True for a file with nothing but comments, as a tool leaves it when it fails. A named pipe cannot be read twice.
+fn sets_nothing(file: &Path) -> bool {
+    if file != Path::new("-") && !file.is_file() {
+        return false;
+    }
+    let is_blank =
+        |line: &str| matches!(line.split('#').next().unwrap_or_default().trim(), "" | "---" | "..." | "null");
+    bytes(file).is_ok_and(|bytes| Decoded::new(bytes).text.lines().all(is_blank))
 }
 
 /// Like [`find`], with the defaults if there is no values file. Warns if no flag sets a value either.

@@ -84,7 +84,7 @@ pub fn raw() -> Value {
     SchemaSettings::draft07().into_generator().into_root_schema_for::<Values>().to_value()
 }
 
-/// Adds what cpgen accepts beyond the types: a number or a boolean in place of a string, and null to unset a key.
+/// Adds what cpgen accepts beyond the types: a number or a boolean in place of a string or in quotes, and null to unset a key.
 fn loosen(schema: &mut Value) {
     match schema {
         Value::Object(map) => {
@@ -104,6 +104,7 @@ fn loosen(schema: &mut Value) {
                 }
                 _ => {}
             }
+            allow_quotes(map);
             if let Some(Value::Array(options)) = map.get_mut("oneOf") {
                 options.push(json!({"type": "null"}));
             }
@@ -113,6 +114,21 @@ fn loosen(schema: &mut Value) {
         }
         Value::Array(list) => list.iter_mut().for_each(loosen),
         _ => {}
+    }
+}
+
+/// Lets a number or a boolean stand in quotes.
+fn allow_quotes(schema: &mut Map<String, Value>) {
+    let Some(Value::Array(kinds)) = schema.get_mut("type") else { return };
+    let pattern = match kinds.first().and_then(Value::as_str) {
+        Some("boolean") => "^(true|false)$",
+        Some("integer") => "^-?(0|[1-9][0-9]*)$",
+        Some("number") => r"^-?(0|[1-9][0-9]*)(\.[0-9]+)?$",
+        _ => return,
+    };
+    if !kinds.contains(&json!("string")) {
+        kinds.push(json!("string"));
+        schema.insert("pattern".into(), pattern.into());
     }
 }
 

@@ -1,8 +1,9 @@
 use kube_verdict::source::{Findings, Place};
 
 use super::component::{COMPONENTS, kafka, monitoring, provisioning};
+use super::{FORMATS, Values};
 use crate::renamed;
-use crate::values::{Entry, Map, Node, Tree, join, layer, onto};
+use crate::values::{Entry, Map, Node, Tree, join, layer, onto, remove_needless_quotes};
 
 /// Keys that an additional cluster does not inherit from its component's section, because they must differ between
 /// clusters.
@@ -43,6 +44,7 @@ pub fn apply_shared_defaults(mut defaults: Tree, mut user: Tree, findings: &mut 
         }
     }
     super::security::fill(&mut merged);
+    remove_needless_quotes::<Values>(&mut merged, &FORMATS);
     merged
 }
 

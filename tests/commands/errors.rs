@@ -755,7 +755,7 @@ fn flags_of_values() {
             flags("text behind a list", &["render", "--set", "images.pullSecrets={a}b"]),
             flags("an unknown key", &["render", "--set", "kafka.replica=5"]),
             flags("a wrong type", &["render", "--set", "kafka.replicas=many,kafka.enabled=yes"]),
-            flags("text for a number", &["render", "--set-string", "kafka.replicas=3"]),
+            flags("text for a number", &["render", "--set-string", "kafka.replicas=three"]),
             flags("broken JSON", &["render", "--set-json", "kafka={replicas: 3}"]),
             flags("JSON without a value", &["render", "--set-json", "kafka="]),
             flags("text behind JSON", &["render", "--set-json", "kafka={} x"]),

@@ -6,3 +6,4 @@ mod reading;
 mod schema;
 mod set_flags;
 mod text;
+mod tools;

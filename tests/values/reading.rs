@@ -495,7 +495,7 @@ fn doubtful_numbers_say_what_to_write() {
         ("1.0", "write 1"),
         ("+1", "write 1"),
         ("1.5", "digits only"),
-        ("\"3\"", "write `3` without quotes"),
+        ("\"03\"", "write 3"),
         ("3Gi", "without a unit"),
         ("99999", "from 0 to 65535"),
         ("-1", "from 0 to 65535"),

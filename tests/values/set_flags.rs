@@ -231,7 +231,7 @@ fn row_13_the_field_says_what_a_text_means() {
         assert!(said.contains(wrong) && said.contains(fix), "{said}");
     }
     refusal(&[], &["--set", "ksql.enabled=yes"]);
-    refusal(&[], &["--set-string", "kafka.replicas=5"]);
+    assert_eq!(value(&[], &["--set-string", "kafka.replicas=5"], "/kafka/replicas"), 5);
 }
 
 #[test]

@@ -30,14 +30,9 @@ pub(super) struct Doubt {
 }
 
 /// Returns `text` as a number, if every YAML reader would read the same number.
-pub(super) fn whole<N: Whole>(text: &str, quoted: bool) -> Result<N, Doubt> {
+pub(super) fn whole<N: Whole>(text: &str) -> Result<N, Doubt> {
     if !scalar::is_plain_integer(text) {
         return Err(not_plain(text));
-    }
-    if quoted {
-        let fix = format!("write `{}` without quotes (with --set, not --set-string)", excerpt(text));
-        let sentence = format!("takes a whole number, and `\"{}\"` is a text", excerpt(text));
-        return Err(Doubt { rule: "doubtful-number", sentence, fix });
     }
     let number = scalar::integer(text).unwrap_or(i128::MAX);
     N::try_from(number).map_err(|_| Doubt {

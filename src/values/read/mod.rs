@@ -4,6 +4,7 @@ mod access;
 mod hole;
 mod integer;
 mod item;
+mod quotes;
 mod report;
 mod scalars;
 mod stop;
@@ -14,6 +15,7 @@ use std::collections::HashSet;
 
 use item::Item;
 use kube_verdict::source::{Finding, Findings};
+pub(crate) use quotes::remove_needless_quotes;
 use serde::de::DeserializeOwned;
 
 use super::Tree;
@@ -52,12 +54,15 @@ pub struct Formats {
 /// Reading continues after a mistake, with an empty value instead. The result is then only good for finding more
 /// mistakes. A null is a setting that has its default. Returns `None` if not even such a `T` could be built.
 pub fn read<T: DeserializeOwned>(tree: &Tree, formats: &Formats, findings: &mut Findings) -> Option<T> {
-    let reader = Reader { formats, unusable: RefCell::default(), found: RefCell::default(), numeric: Cell::new(false) };
+    read_with(&Reader::new(formats), tree, findings)
+}
+
+fn read_with<T: DeserializeOwned>(reader: &Reader, tree: &Tree, findings: &mut Findings) -> Option<T> {
     // serde cannot go back, and a field refuses a value only after reading it. So the reader remembers such nodes, and
     // reads again without them.
     for _ in 0..MOST_PASSES {
         let known = reader.unusable.borrow().len();
-        let top = Item::top(&reader, tree);
+        let top = Item::top(reader, tree);
         let result = top.checked(T::deserialize(top));
         findings.extend(reader.found.take());
         let learned = reader.unusable.borrow().len() > known;
@@ -78,9 +83,21 @@ struct Reader<'f> {
     found: RefCell<Vec<Finding>>,
     /// True if the last scalar was read as a number.
     numeric: Cell<bool>,
+    /// Numbers and booleans in quotes.
+    needlessly_quoted: RefCell<HashSet<*const Tree>>,
 }
 
-impl Reader<'_> {
+impl<'f> Reader<'f> {
+    fn new(formats: &'f Formats) -> Reader<'f> {
+        Reader {
+            formats,
+            unusable: RefCell::default(),
+            found: RefCell::default(),
+            numeric: Cell::new(false),
+            needlessly_quoted: RefCell::default(),
+        }
+    }
+
     fn is_usable(&self, tree: &Tree) -> bool {
         !self.unusable.borrow().contains(&std::ptr::from_ref(tree))
     }

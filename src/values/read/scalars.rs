@@ -31,26 +31,18 @@ impl Item<'_> {
         }
     }
 
-    /// Returns a boolean. Only `true` and `false` are valid: `yes` and `on` are text in YAML 1.2, and so is `"true"`.
+    /// Returns a boolean. Only `true` and `false` are valid: `yes` and `on` are text in YAML 1.2.
     pub(super) fn truth(&self) -> bool {
         let wanted = "`true` or `false`";
         let Node::Scalar { text, quoted } = &self.tree.node else {
             return self.lost(wanted, "write `true` or `false`");
         };
-        match (text.to_ascii_lowercase().as_str(), *quoted && self.role != Role::Key) {
-            ("true", false) if text == "true" => true,
-            ("false", false) if text == "false" => false,
-            (word @ ("true" | "false"), true) => {
-                let sentence = format!("{} takes {wanted}, and `\"{word}\"` is a text", self.name());
-                self.error(
-                    "wrong-type",
-                    sentence,
-                    format!("write `{word}` without quotes (with --set, not --set-string)"),
-                );
-                word == "true"
-            }
-            ("true" | "yes" | "on" | "y" | "1", _) => self.lost(wanted, "write `true`"),
-            ("false" | "no" | "off" | "n" | "0", _) => self.lost(wanted, "write `false`"),
+        self.note_quotes(*quoted);
+        match text.to_ascii_lowercase().as_str() {
+            _ if text == "true" => true,
+            _ if text == "false" => false,
+            "true" | "yes" | "on" | "y" | "1" => self.lost(wanted, "write `true`"),
+            "false" | "no" | "off" | "n" | "0" => self.lost(wanted, "write `false`"),
             _ => self.lost(wanted, "write `true` or `false`"),
         }
     }
@@ -62,7 +54,8 @@ impl Item<'_> {
         let Node::Scalar { text, quoted } = &self.tree.node else {
             return self.lost(wanted, "write a number such as `3`");
         };
-        match integer::whole::<N>(text, *quoted && self.role != Role::Key) {
+        self.note_quotes(*quoted);
+        match integer::whole::<N>(text) {
             Ok(number) => number,
             Err(doubt) => {
                 let sentence = format!("{} {}", self.name(), doubt.sentence);
@@ -75,13 +68,14 @@ impl Item<'_> {
     /// Returns a number with or without a fraction.
     pub(super) fn fraction(&self) -> f64 {
         self.reader.numeric.set(true);
-        let (wanted, fix) = ("a number", "write a number such as `0.5`, without quotes");
+        let (wanted, fix) = ("a number", "write a number such as `0.5`");
         let Node::Scalar { text, quoted } = &self.tree.node else { return self.lost(wanted, fix) };
+        self.note_quotes(*quoted);
         let bare = text.strip_prefix('-').unwrap_or(text);
         let begins_well = bare.starts_with(|c: char| c.is_ascii_digit());
         let doubtful = bare.len() > 1 && bare.starts_with('0') && !bare.starts_with("0.");
         match scalar::float(text).and_then(|number| number.as_f64()) {
-            Some(number) if begins_well && !doubtful && !(*quoted && self.role != Role::Key) => number,
+            Some(number) if begins_well && !doubtful => number,
             Some(_) => {
                 let sentence = format!("{} takes a number, and `{}` is a doubtful one", self.name(), excerpt(text));
                 self.error("doubtful-number", sentence, fix);
@@ -111,6 +105,13 @@ impl Item<'_> {
                 text.into()
             }),
             None => scalar::core(text),
+        }
+    }
+
+    /// Notes that only a number or a boolean fits here, so that quotes say nothing.
+    fn note_quotes(&self, is_quoted: bool) {
+        if is_quoted && self.role != Role::Key {
+            self.reader.needlessly_quoted.borrow_mut().insert(self.tree);
         }
     }
 
