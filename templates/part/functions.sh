@@ -232,13 +232,13 @@ agent() {
   return 1
 }
 
-# attach PREFIX: sets heap, logging, users and agents of the server in PREFIX_HEAP_OPTS, PREFIX_LOG4J_OPTS and
+# attach PREFIX: sets heap, options, logging, users and agents of the server in PREFIX_HEAP_OPTS, PREFIX_LOG4J_OPTS and
 # PREFIX_OPTS. They are no variables of the pod, because tools that run beside the server would take them too: they would
 # print its log, need as much memory, and clash on the ports of the agents.
 attach() {
   set -- "${1%_OPTS}" # start scripts of users may name the variable instead of its prefix
   local heap=$1_HEAP_OPTS log=$1_LOG4J_OPTS name=$1_OPTS base=/usr/share/java jar
-  local options=${!name:-} logging=-Dlog4j2.configurationFile=$config/log4j2.properties
+  local options=${!name:-}${CPGEN_JVM_OPTS:+ $CPGEN_JVM_OPTS} logging=-Dlog4j2.configurationFile=$config/log4j2.properties
   [ -e "$config/log4j2.properties" ] || logging=-Dlog4j.configuration=file:$config/log4j.properties
   export "$heap=${!heap:-${CPGEN_HEAP_OPTS:-}}" "$log=${!log:-$logging}"
   [ ! -e "$config/jaas.conf" ] || options+=" -Djava.security.auth.login.config=$config/jaas.conf"

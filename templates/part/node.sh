@@ -18,6 +18,8 @@ configure_node() {
   fi
   check_disks
   check_providers
+  # kafka-storage loads the config providers of the server, which may need its options.
+  [ -z "${CPGEN_JVM_OPTS:-}" ] || export KAFKA_OPTS="${KAFKA_OPTS:-} $CPGEN_JVM_OPTS" CPGEN_JVM_OPTS=
 }
 
 # check_disks: ends the script if Kafka would format a log directory beside the data of a node, or where data must be.

@@ -157,6 +157,12 @@ fn authorities_stay_in_their_file() {
     assert_eq!(pod.say("secret_properties", &[]), format!("client.ssl.truststore.location={}\n", file.display()));
 }
 
+#[test]
+fn the_server_gets_its_own_options() {
+    let env = [("KSQL_OPTS", "-Da=b"), ("CPGEN_JVM_OPTS", "-Dc=* -De=f")];
+    assert_eq!(Pod::new().say("attach KSQL; printenv KSQL_OPTS", &env), "-Da=b -Dc=* -De=f\n");
+}
+
 /// Users keep their copies of the start scripts of earlier releases.
 #[test]
 fn functions_take_the_arguments_of_earlier_releases() {

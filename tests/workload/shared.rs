@@ -73,9 +73,21 @@ fn java() -> Vec<Case> {
                 .any(|right| options == right)
         }),
         case("jvmOptions", json!({ "jvmOptions": ["-XX:+UseZGC", "-Da=b"] }), |i| {
-            let options = i.env(&format!("{}_OPTS", i.component.java))["value"].as_str();
-            options.is_some_and(|text| text.ends_with(" -XX:+UseZGC -Da=b"))
+            let shared = i.env(&format!("{}_OPTS", i.component.java))["value"].as_str().unwrap_or_default();
+            match i.workload()["kind"].as_str() {
+                Some("Job") => shared.ends_with(" -XX:+UseZGC -Da=b"),
+                _ => i.env("CPGEN_JVM_OPTS")["value"] == "-XX:+UseZGC -Da=b" && !shared.contains("-Da=b"),
+            }
         }),
+        case(
+            "variables stand above their use",
+            json!({ "jvmOptions": ["-Da=$(A)"], "env": { "A": "$(B)", "B": "b" } }),
+            |i| {
+                let env = i.container()["env"].to_string();
+                let places = ["\"B\"", "\"A\"", "-Da=$(A)"].map(|text| env.find(text));
+                places[0].is_some() && places.is_sorted()
+            },
+        ),
         case("config", json!({ "config": { "own.property": "a\\b", "own.number": 7 } }), |i| {
             i.property("own.property") == Some("a\\\\b") && i.property("own.number") == Some("7")
         }),

@@ -22,7 +22,7 @@ macro_rules! shared_settings {
         /// Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to
         /// 75 % of the memory limit, depending on the component.
         heap: Option<part::quantity::Bytes> = None,
-        /// Additional Java options: `[-Dname=value]`.
+        /// Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for a variable of `env`.
         jvm_options: Vec<part::format::JvmOption> = Vec::new(),
         /// Properties of the component's configuration file. cpgen copies them unchanged.
         config: indexmap::IndexMap<String, String> = Default::default(),

@@ -162,9 +162,10 @@ impl Instance {
             ports.push(NamedPort::new(METRICS, workload.exporter.port.0));
         }
         let [startup, readiness, liveness] = &plan.probes;
-        let mut env = pod::java_env(plan.java, workload);
+        let is_server = !plan.update_strategy.is_null();
+        let mut env = pod::java_env(plan.java, workload, is_server);
         env.extend(plan.env.iter().cloned());
-        if !plan.update_strategy.is_null() {
+        if is_server {
             // On the network of its node, a pod would get the node's name.
             env.push(pod::env_from_field("HOSTNAME", "metadata.name"));
         }

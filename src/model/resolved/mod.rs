@@ -10,6 +10,7 @@ mod connectors;
 mod context;
 mod controller;
 mod endpoint;
+mod env_order;
 mod facts;
 mod files;
 mod free_form;

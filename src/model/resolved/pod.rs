@@ -2,6 +2,8 @@ use kafka_verdict::dialect::cpgen as dialect;
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use super::ALLOWED_URLS;
+use super::env_order::in_order_of_use;
 use crate::model::part::logging::Logging;
 use crate::model::part::probe::Probe;
 use crate::model::part::resources::HeapRule;
@@ -109,9 +111,12 @@ pub fn env_from_field(name: &str, path: &str) -> Value {
 }
 
 /// Returns the environment variables that every start script and its Java virtual machine read.
-pub fn java_env(java: Java, workload: &Workload) -> Vec<Value> {
-    let mut options = vec!["-XX:+ExitOnOutOfMemoryError".to_string()];
-    options.extend(workload.jvm_options.iter().map(|option| option.0.clone()));
+pub fn java_env(java: Java, workload: &Workload, is_server: bool) -> Vec<Value> {
+    let words = workload.jvm_options.iter().flat_map(|option| option.0.split_whitespace());
+    // Tools beside a server would clash on its ports, but they need the same token URLs.
+    let (for_server, mut options): (Vec<&str>, Vec<&str>) =
+        words.partition(|word| is_server && !word.starts_with(ALLOWED_URLS));
+    options.insert(0, "-XX:+ExitOnOutOfMemoryError");
     let heap = java.heap.options(workload.heap.as_ref(), workload.resources.memory());
     let mut list = vec![env("LOG_DIR", "/tmp")];
     if !heap.is_empty() {
@@ -119,6 +124,9 @@ pub fn java_env(java: Java, workload: &Workload) -> Vec<Value> {
         list.push(env(dialect::HEAP_OPTIONS, heap));
     }
     list.push(env(&java.options_variable(), options.join(" ")));
+    if !for_server.is_empty() {
+        list.push(env(dialect::JVM_OPTIONS, for_server.join(" ")));
+    }
     if workload.exporter.enabled {
         list.push(env("CPGEN_EXPORTER_PORT", workload.exporter.port.0));
     }
@@ -139,5 +147,5 @@ pub fn with_user_env(mut list: Vec<Value>, workload: &Workload) -> Vec<Value> {
             None => list.push(entry),
         }
     }
-    list
+    in_order_of_use(list)
 }

@@ -13,6 +13,8 @@ pub const FIRST_ID: &str = "CPGEN_FIRST_ID";
 pub const CLUSTER_ID: &str = "CPGEN_CLUSTER_ID";
 /// The variable with the heap, which the start script passes on.
 pub const HEAP_OPTIONS: &str = "CPGEN_HEAP_OPTS";
+/// The variable with the `jvmOptions` of a server, which the start script passes on.
+pub const JVM_OPTIONS: &str = "CPGEN_JVM_OPTS";
 /// The pod annotation with the checksum of the ConfigMaps that the pods read at startup.
 pub const CHECKSUM_ANNOTATION: &str = "cpgen.dev/config-checksum";
 /// The variable with the same checksum.

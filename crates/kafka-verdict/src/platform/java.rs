@@ -57,6 +57,7 @@ pub fn command_line<'p>(process: &'p Process) -> Vec<Word<'p>> {
         own("JMX_OPTS"),
         own("LOG4J_OPTS"),
         own("OPTS"),
+        set(cpgen::JVM_OPTIONS),
         set("_JAVA_OPTIONS"),
     ];
     parts.into_iter().flatten().flatten().collect()

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use kube_verdict::pod::items;
 use serde_json::Value;
 
+use crate::dialect::cpgen;
 use crate::judge::{At, Fault, found};
 use crate::platform::Platform;
 use crate::platform::process::{Process, Vendor};
@@ -32,12 +33,13 @@ fn unexpanded<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
         let is_unknown = |used: &&str| !above.contains(*used) && !used.contains("_SERVICE_") && !used.contains("_PORT");
         let own = process.variables.get(name).map(String::as_str).unwrap_or_default();
         let is_literal = |used: &&str| own.contains(&format!("{{{used}}}"));
-        let is_property = name.starts_with(process.program.prefix());
+        let is_property = name.starts_with(process.program.prefix()) || name == cpgen::JVM_OPTIONS;
         if let Some(used) = used.filter(|_| is_property).filter(is_unknown).find(is_literal) {
             let is_below =
                 items(process.container, "env").any(|one| one.get("name").and_then(Value::as_str) == Some(used));
             let sentence = format!("`$({used})` stays as it is, because no variable above `{name}` has this name");
             let fix = if is_below { format!("move `{used}` above it") } else { format!("add `{used}` above it") };
+            let fix = cpgen::fix(process, &fix, |section| format!("set `{used}` in `{section}.env`"));
             return Some(process.warns("variable-order", At::Variable(name.to_owned()), sentence, fix));
         }
         above.insert(name);

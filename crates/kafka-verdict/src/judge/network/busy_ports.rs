@@ -17,6 +17,7 @@ use crate::platform::process::{Process, Program};
 pub fn faults<'o>(process: &Process<'o>, platform: &Platform<'o>) -> Vec<Fault<'o>> {
     found([
         when(process.is_container(), || of_jmx(process).or_else(|| of_tools(process))),
+        when(cpgen::is_rendered(process), || of_shared_options(process)),
         of_probe_tool(process),
         when(process.is_in_cluster(), || sidecar(process)),
         when(process.is_in_compose(), || of_machine(process, platform)),
@@ -73,7 +74,21 @@ fn of_tools<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     process.variables.get(NAME).filter(|port| runs_tools && !port.is_empty())?;
     let sentence = format!("each tool of Kafka in this pod takes `{NAME}` too, and ends because the port is in use");
     let fix = "read metrics from an exporter instead, or call tools with `env -u JMX_PORT`";
+    let fix = cpgen::fix(process, fix, |section| {
+        format!("remove it, and add `-Dcom.sun.management.jmxremote.port=PORT` to `{section}.jvmOptions`")
+    });
     Some(process.warns("busy-port", At::Variable(NAME.to_owned()), sentence, fix))
+}
+
+/// Finds the port of JMX in a variable that the tools in a pod read too.
+fn of_shared_options<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
+    let names =
+        [variable(process.program, "OPTS"), variable(process.program, "JMX_OPTS"), "JAVA_TOOL_OPTIONS".to_owned()];
+    let opens_port = |name: &String| process.variables.get(name).is_some_and(|value| value.contains("jmxremote.port="));
+    let name = names.into_iter().find(opens_port)?;
+    let sentence = format!("each tool in this pod takes `{name}` too, and ends because the port of JMX is in use");
+    let fix = format!("move the options to `{}.jvmOptions`, which only the server gets", cpgen::section(process));
+    Some(process.warns("busy-port", At::Variable(name), sentence, fix))
 }
 
 /// Finds a probe whose tool opens the port of an agent or of JMX too.
