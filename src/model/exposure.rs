@@ -7,6 +7,7 @@ use indexmap::IndexMap;
 use kube_verdict::source::{Findings, excerpt};
 use serde_json::Value;
 
+use super::part::expose::HttpIngress;
 use super::resolved::{Audience, Context, Instance, InstancePlan};
 use super::security::SecurityMode;
 
@@ -59,10 +60,15 @@ struct Claim<'a> {
     path: Vec<&'a str>,
     front: Front<'a>,
     port: &'a str,
+    /// The path of an Ingress for HTTP.
+    url_path: Option<&'a str>,
 }
 
 impl Claim<'_> {
     fn clashes(&self, other: &Claim) -> bool {
+        if self.url_path.zip(other.url_path).is_some_and(|(first, second)| first != second) {
+            return false;
+        }
         match (self.front, other.front) {
             // Each controller may have a DNS of its own.
             (Front::Router(Some(own)), Front::Router(Some(class))) if own != class => false,
@@ -85,8 +91,9 @@ pub(super) fn check_addresses(context: &Context, instances: &[Instance], finding
         for endpoint in instance.endpoints.iter().filter(|endpoint| endpoint.audience == Audience::Outside) {
             let port = endpoint.address.rsplit(':').next().filter(|port| !port.starts_with('/'));
             let Some((path, front)) = front(context, instance, &endpoint.purpose) else { continue };
+            let ingress = instance.http_exposure.as_ref().and_then(|(_, expose)| expose.ingress.as_ref());
             // An Ingress answers on both of its ports.
-            let claim = Claim { path, front, port: port.unwrap_or("443") };
+            let claim = Claim { path, front, port: port.unwrap_or("443"), url_path: ingress.map(HttpIngress::prefix) };
             let host = endpoint.host().trim_end_matches('.').to_lowercase();
             if host.is_empty() || host.starts_with('<') && host != ANY {
                 continue;

@@ -1,6 +1,7 @@
 //! What each section of the values makes of a platform. `workload` has the settings of single pods.
 
 mod bindings;
+mod browsers;
 mod clusters;
 mod connectors;
 mod inner_clients;

@@ -167,6 +167,11 @@ pub fn exposed() -> Vec<Case> {
                 && ingress["spec"].get("tls").is_none()
                 && ingress["spec"].get("ingressClassName").is_none()
         }),
+        case("expose.ingress.path", json!({ "expose": { "ingress": { "path": "/own/" } } }), |i| {
+            i.get("Ingress", "")["spec"]["rules"][0]["http"]["paths"][0]["path"] == "/own"
+        })
+        .on(&HTTP),
+        refused("a pattern as path", json!({ "expose": { "ingress": { "path": "/a(.*)" } } }), "bad-format").on(&HTTP),
         ingress("an Ingress for any host", json!({}), |ingress| ingress["spec"]["rules"][0].get("host").is_none()),
         ingress("expose.ingress.class", json!({ "class": "own" }), |ingress| {
             ingress["spec"]["ingressClassName"] == "own"

@@ -26,6 +26,17 @@ impl Expose {
         ];
         all.into_iter().filter_map(|(way, is_set)| is_set.then_some(way)).collect()
     }
+
+    /// Returns the URL for clients outside, if the values name a host. `scheme` and `port` are those of the server.
+    pub(crate) fn url(&self, scheme: &str, port: u32) -> Option<String> {
+        if let Some(ingress) = &self.ingress {
+            return (!ingress.host.is_empty() && !ingress.host.starts_with('*')).then(|| ingress.url());
+        }
+        self.load_balancer
+            .as_ref()
+            .filter(|balancer| !balancer.host.is_empty())
+            .map(|balancer| balancer.url(scheme, port))
+    }
 }
 
 /// A node port for all pods.
@@ -55,18 +66,41 @@ pub struct HttpLoadBalancer {
     pub class: Option<String>,
 }
 
+impl HttpLoadBalancer {
+    pub(crate) fn url(&self, scheme: &str, server_port: u32) -> String {
+        let host = if self.host.is_empty() { "<load balancer>" } else { &self.host };
+        format!("{scheme}://{host}:{}", self.port.map_or(server_port, |port| port.0))
+    }
+}
+
 /// An Ingress that sends all requests for one host to the component.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct HttpIngress {
     /// Host name in the URL. Empty: requests for any host.
     pub host: String,
+    /// Path below which the component answers: `/kafka`. Empty: the whole host. Only Control Center serves below a path itself. For
+    /// other components, `annotations` must make the Ingress controller remove it.
+    pub path: String,
     /// IngressClass (`ingressClassName`). Unset: the default class of the cluster.
     pub class: Option<String>,
     /// HTTPS settings. Unset: plain HTTP.
     pub tls: Option<IngressTls>,
     /// Annotations of the Ingress, for its controller and cert-manager.
     pub annotations: IndexMap<String, String>,
+}
+
+impl HttpIngress {
+    /// Returns the path without a slash at its end. It is empty for the whole host.
+    pub(crate) fn prefix(&self) -> &str {
+        self.path.trim_end_matches('/')
+    }
+
+    pub(crate) fn url(&self) -> String {
+        let scheme = if self.tls.is_some() { "https" } else { "http" };
+        let host = if self.host.is_empty() { "<ingress>" } else { &self.host };
+        format!("{scheme}://{host}{}", self.prefix())
+    }
 }
 
 /// HTTPS of an Ingress.

@@ -35,9 +35,10 @@ impl Endpoint {
     }
 }
 
-/// Returns the host of `http://HOST:PORT` or `HOST:PORT`.
+/// Returns the host of `http://HOST:PORT/PATH` or `HOST:PORT`.
 pub(crate) fn host_in(address: &str) -> &str {
     let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
+    let rest = rest.split('/').next().unwrap_or_default();
     rest.rsplit_once(':').map_or(rest, |(host, _)| host)
 }
 

@@ -15,6 +15,7 @@ mod facts;
 mod files;
 mod free_form;
 mod http;
+mod ingress_path;
 mod instance;
 pub(crate) mod jars;
 mod kept;

@@ -2,7 +2,7 @@ use indexmap::IndexMap;
 use kube_verdict::source::Findings;
 use serde_json::{Map, Value, json};
 
-use super::{Audience, Context, Endpoint, Instance, NamedPort, TemplateObject, naming};
+use super::{Audience, Context, Endpoint, Instance, NamedPort, TemplateObject, ingress_path, naming};
 use crate::model::part::expose::{Expose, HttpIngress};
 use crate::model::part::format::host_mistake;
 
@@ -50,6 +50,7 @@ pub fn expose(
     instance.exposed.extend((!ways.is_empty()).then_some(inner.port));
     instance.http_exposure = Some((section.iter().map(|key| (*key).to_owned()).collect(), settings.clone()));
     if let Some(ingress) = &settings.ingress {
+        ingress_path::check(context, section, ingress, findings);
         return add_ingress(instance, ingress, &inner);
     }
     let scheme = instance.http_scheme;
@@ -75,13 +76,12 @@ pub fn expose(
             }
             let outer = balancer.port.map_or(inner.port, |p| p.0);
             entry["port"] = outer.into();
-            let host = if balancer.host.is_empty() { "<load balancer>" } else { &balancer.host };
             let mut more = Map::new();
             more.insert("loadBalancerClass".into(), json!(balancer.class));
             if !balancer.source_ranges.is_empty() {
                 more.insert("loadBalancerSourceRanges".into(), json!(balancer.source_ranges));
             }
-            ("LoadBalancer", balancer.annotations.clone(), format!("{scheme}://{host}:{outer}"), more)
+            ("LoadBalancer", balancer.annotations.clone(), balancer.url(scheme, inner.port), more)
         }
     };
     let mut fields = fields(kind, &instance.selector, vec![entry]);
@@ -97,9 +97,7 @@ pub fn expose(
 
 /// Adds an Ingress for the client Service.
 fn add_ingress(instance: &mut Instance, settings: &HttpIngress, inner: &NamedPort) {
-    let scheme = if settings.tls.is_some() { "https" } else { "http" };
-    let shown = if settings.host.is_empty() { "<ingress>" } else { &settings.host };
-    add_endpoint(instance, format!("{scheme}://{shown}"), &inner.name);
+    add_endpoint(instance, settings.url(), &inner.name);
     let named = |text: &str| (!text.is_empty()).then(|| text.to_string());
     let host = named(&settings.host);
     let tls = settings.tls.as_ref().map(|tls| {
@@ -108,7 +106,8 @@ fn add_ingress(instance: &mut Instance, settings: &HttpIngress, inner: &NamedPor
     });
     let port_name = naming::port_name(instance, &inner.name);
     let backend = json!({ "service": { "name": instance.name, "port": { "name": port_name } } });
-    let http = json!({ "paths": [{ "path": "/", "pathType": "Prefix", "backend": backend }] });
+    let (path, path_type) = ingress_path::rule(settings);
+    let http = json!({ "paths": [{ "path": path, "pathType": path_type, "backend": backend }] });
     let mut fields = Map::new();
     fields.insert("ingressClassName".into(), json!(settings.class));
     fields.insert("tls".into(), json!(tls));

@@ -23,8 +23,8 @@ const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 pub struct Exposed<'o> {
     /// The Services by the first label that they select.
     services: HashMap<Label<'o>, Vec<&'o Object>>,
-    /// The hosts of Ingresses, by the namespace and name of the Service that they lead to.
-    hosts: HashMap<(&'o str, &'o str), Vec<&'o str>>,
+    /// The hosts of Ingresses with their paths, by the namespace and name of the Service that they lead to.
+    hosts: HashMap<(&'o str, &'o str), Vec<String>>,
 }
 
 impl<'o> Exposed<'o> {
@@ -41,8 +41,12 @@ impl<'o> Exposed<'o> {
                 for rule in rules {
                     let host = rule.get("host").and_then(Value::as_str).unwrap_or("*");
                     let paths = rule.get("http").into_iter().flat_map(|http| items(http, "paths"));
-                    for service in paths.filter_map(|path| path.pointer("/backend/service/name")?.as_str()) {
-                        self.hosts.entry((namespace, service)).or_default().push(host);
+                    for path in paths {
+                        let Some(service) = path["backend"]["service"]["name"].as_str() else { continue };
+                        // Only the plain beginning of a pattern is a part of the address.
+                        let prefix = path["path"].as_str().and_then(|path| path.split(['(', '*', '.', '?']).next());
+                        let address = format!("{host}{}", prefix.unwrap_or_default().trim_end_matches('/'));
+                        self.hosts.entry((namespace, service)).or_default().push(address);
                     }
                 }
             }

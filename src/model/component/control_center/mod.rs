@@ -61,6 +61,7 @@ const DERIVED: &[(&str, &str)] = &[
     ("confluent.controlcenter.rest.listeners", "nothing: it listens on 9021, with HTTPS if `tls` is set"),
     ("confluent.controlcenter.schema.registry.url", "schemaRegistry or external.schemaRegistry.url"),
     ("confluent.controlcenter.connect.*", "connect or external.connect.url"),
+    ("confluent.controlcenter.ksql.*.advertised.url", ""),
     ("confluent.controlcenter.ksql.*", "ksql or external.ksql.url"),
     ("confluent.controlcenter.prometheus.*", "controlCenter.nextGeneration"),
     ("confluent.controlcenter.alertmanager.*", "controlCenter.nextGeneration"),

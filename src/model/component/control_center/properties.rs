@@ -1,7 +1,7 @@
 use super::monitoring::{ALERTMANAGER_PORT, PROMETHEUS_PORT};
 use super::{COMPONENT, ControlCenter, PORT};
 use crate::model::part::secret::SecretKey;
-use crate::model::resolved::{Context, Ensemble, HttpSecurity, Kafka, Properties};
+use crate::model::resolved::{Context, Ensemble, HttpSecurity, HttpServer, Kafka, Properties};
 
 /// The prefix of the properties of its web interface.
 pub const REST: &str = "confluent.controlcenter.rest.";
@@ -22,6 +22,14 @@ pub fn secrets(context: &Context) -> Vec<(String, SecretKey)> {
         }
     }
     all
+}
+
+/// Returns the URL at which a browser reaches a ksqlDB cluster of the platform.
+fn exposed_ksql(context: &Context, name: &str, server: &HttpServer) -> Option<String> {
+    let main = Some(&context.values.ksql).filter(|ksql| ksql.enabled)?;
+    let (scheme, _) = server.url.split_once("://")?;
+    let port = server.url.rsplit_once(':')?.1.parse().ok()?;
+    main.clusters.get(name).unwrap_or(main).expose.url(scheme, port)
 }
 
 /// Returns `control-center.properties`.
@@ -50,9 +58,13 @@ pub fn server(context: &Context, own: &ControlCenter, kafka: &Kafka, next: bool)
         properties.set(&format!("{prefix}.connect.{name}.cluster"), &server.url);
     }
     for (name, server) in &context.facts.ksql {
-        properties
-            .set(&format!("{prefix}.ksql.{name}.url"), &server.url)
-            .set(&format!("{prefix}.ksql.{name}.advertised.url"), &server.url);
+        properties.set(&format!("{prefix}.ksql.{name}.url"), &server.url).set(
+            &format!("{prefix}.ksql.{name}.advertised.url"),
+            exposed_ksql(context, name, server).as_ref().unwrap_or(&server.url),
+        );
+    }
+    if let Some(ingress) = own.expose.ingress.as_ref().filter(|ingress| !ingress.prefix().is_empty()) {
+        properties.set(&format!("{prefix}.ui.basepath"), format!("{}/", ingress.prefix()));
     }
     if next {
         properties

@@ -5,16 +5,17 @@ use kube_verdict::source::{Findings, Severity, excerpt};
 
 use crate::model::resolved::{Context, InstancePlan, variables};
 
-/// Reports properties in `config` that cpgen derives. `derived` lists them with the values key to use instead; a final
-/// `*` matches any ending.
+/// Reports properties in `config` that cpgen derives. `derived` lists them with the values key to use instead; a
+/// `*` matches any text. The first match counts, and an empty key lets the values set the property.
 pub fn refuse_derived(context: &Context, plan: &InstancePlan, derived: &[(&str, &str)], findings: &mut Findings) {
     let set = plan.workload.config.keys().map(|p| ("config", p));
     let from_secrets = plan.workload.config_from_secrets.keys().map(|p| ("configFromSecrets", p));
     let key_of = |property: &str| {
-        let hit = derived
-            .iter()
-            .find(|(name, _)| name.strip_suffix('*').map_or(*name == property, |start| property.starts_with(start)));
-        hit.map(|(_, key)| *key)
+        let hit = derived.iter().find(|(name, _)| {
+            name.split_once('*')
+                .map_or(*name == property, |(start, end)| property.starts_with(start) && property.ends_with(end))
+        });
+        hit.map(|(_, key)| *key).filter(|key| !key.is_empty())
     };
     for (name, key) in variables::meant(context, plan).filter_map(|(name, property)| Some((name, key_of(&property)?))) {
         variables::report(context, plan, name, instead(key), findings);
