@@ -209,6 +209,7 @@ pub const FORMATS: Formats = formats! {
     format::Namespace: namespace,
     format::ReleaseName: release_name,
     format::Domain: domain,
+    format::IpAddress: ip_address,
     format::SecretName: secret_name,
     format::JvmOption: jvm_option,
     image::Registry: registry,

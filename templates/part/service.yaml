@@ -4,6 +4,7 @@ kind: Service
 spec:
   type: {{ object.type }}
   loadBalancerClass: {{ object.loadBalancerClass | json }}
+  loadBalancerIP: {{ object.loadBalancerIP | json }}
   loadBalancerSourceRanges: {{ object.loadBalancerSourceRanges | json }}
   externalTrafficPolicy: {{ object.externalTrafficPolicy | json }}
   publishNotReadyAddresses: {{ object.publishNotReadyAddresses | json }}

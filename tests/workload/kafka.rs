@@ -175,7 +175,26 @@ fn load_balancers() -> Vec<Case> {
         exposed(json!({ "loadBalancer": all }))
     };
     let spec = |i: &Instance, passes: fn(&Value) -> bool| per_broker(i, |service, _| passes(&service["spec"]));
+    let fixed = |listener: Value, ips: [&str; 3]| {
+        let [first, second, third] = ips.map(|ip| json!({ "advertise": { "own": { "loadBalancerIP": ip } } }));
+        merged(&listener, &json!({ "brokers": { "0": first, "1": second, "2": third } }))
+    };
+    let ips = ["10.0.0.0", "10.0.0.1", "fd00::2"];
     vec![
+        case("loadBalancerIP", fixed(balanced(json!({})), ips), move |i| {
+            has(Some(&advertised(i, "pod-1.properties")), "OWN://b{id}.own:9777")
+                && (0..3).all(|id| i.get("Service", &format!("-own-{id}"))["spec"]["loadBalancerIP"] == ips[id])
+        }),
+        case("loadBalancerIP without a host", fixed(balanced(json!({ "host": "" })), ips), |i| {
+            has(Some(&advertised(i, "pod-1.properties")), "OWN://10.0.0.1:9777")
+                && has(Some(&advertised(i, "pod-2.properties")), "OWN://[fd00::2]:9777")
+        }),
+        case("loadBalancer.bootstrapIP", balanced(json!({ "bootstrapIP": "10.0.0.9" })), |i| {
+            i.get("Service", "-own-bootstrap")["spec"]["loadBalancerIP"] == "10.0.0.9"
+        }),
+        refused("one IP twice", fixed(balanced(json!({ "bootstrapIP": ips[0] })), ips), "shared-address"),
+        refused("an IP without a load balancer", fixed(exposed(json!({ "nodePort": {} })), ips), "bad-host"),
+        refused("a name as IP", balanced(json!({ "bootstrapIP": "a.own" })), "bad-format"),
         case("loadBalancer.host", balanced(json!({})), move |i| {
             has(Some(&advertised(i, "pod.properties")), "OWN://b{id}.own:9777")
                 && spec(i, |spec| {

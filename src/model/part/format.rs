@@ -83,6 +83,25 @@ pub fn domain(text: &str) -> Result<(), FormatError> {
     })
 }
 
+/// An IPv4 or IPv6 address.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
+pub struct IpAddress(pub String);
+
+impl IpAddress {
+    /// Returns it as it stands before a port.
+    pub(crate) fn as_host(&self) -> String {
+        if self.0.contains(':') { format!("[{}]", self.0) } else { self.0.clone() }
+    }
+}
+
+/// Checks an [`IpAddress`].
+pub(crate) fn ip_address(text: &str) -> Result<(), FormatError> {
+    text.parse::<std::net::IpAddr>().map(drop).map_err(|_| FormatError {
+        sentence: format!("`{}` is not an IP address", excerpt(text)),
+        fix: "write one address without brackets, port or mask: `203.0.113.10`".into(),
+    })
+}
+
 /// Name of a Secret.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 pub struct SecretName(pub String);

@@ -2,7 +2,7 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::format::{Namespace, NodePort, Port};
+use super::format::{IpAddress, Namespace, NodePort, Port};
 use super::oauth::OAuth;
 use super::sasl::{Authentication, Logins, Mechanism};
 use super::tls::{ClientAuth, ListenerTls};
@@ -272,12 +272,16 @@ impl Default for BrokerPortForwards {
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct BrokerLoadBalancers {
-    /// Host name of the brokers, such as `b{id}.example.com`. Required: brokers advertise it, and your DNS must resolve
-    /// it to the load balancer. `{id}` stands for the broker id, `{ordinal}` for the number of the pod.
+    /// Host name of the brokers, such as `b{id}.example.com`. Required unless each broker has its own address. Your DNS must
+    /// resolve it to the load balancer. `{id}` stands for the broker id, `{ordinal}` for the number of the pod.
     pub host: String,
     /// Host name of one more load balancer, which leads to any broker: `kafka.example.com`. Clients need only this name
     /// for their first connection. Empty: they need the names of the brokers.
     pub bootstrap: String,
+    /// Fixed IP (`loadBalancerIP`) of the load balancer that leads to any broker. Those of the brokers are in
+    /// `kafka.brokers.ID.advertise`.
+    #[serde(rename = "bootstrapIP")]
+    pub bootstrap_ip: Option<IpAddress>,
     /// Port of the load balancer. Unset: the port of the listener.
     pub port: Option<Port>,
     /// Annotations of the Services. `{host}` stands for the host name, `{id}` for the broker id, `{ordinal}` for the

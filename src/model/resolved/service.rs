@@ -14,6 +14,7 @@ pub fn fields(kind: &str, selector: &IndexMap<String, String>, ports: Vec<Value>
         "ports": ports,
         "externalTrafficPolicy": null,
         "loadBalancerClass": null,
+        "loadBalancerIP": null,
         "loadBalancerSourceRanges": null,
         "publishNotReadyAddresses": null,
     });

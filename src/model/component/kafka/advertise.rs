@@ -148,6 +148,10 @@ impl<'a> Listeners<'a> {
         if let Some(own) = broker.and_then(|broker| broker.advertise.get(key)) {
             if !own.host.is_empty() {
                 advertised.host = own.host.clone();
+            } else if advertised.host.is_empty()
+                && let Some(ip) = &own.load_balancer_ip
+            {
+                advertised.host = ip.as_host();
             }
             if let Some(port) = own.port {
                 advertised.port = port.0.to_string();

@@ -2,6 +2,7 @@
 
 mod advertise;
 mod authorization;
+mod fixed_ips;
 mod forwarding;
 mod gate;
 mod image;

@@ -6,8 +6,9 @@ use serde_json::{Map, Value, json};
 use super::advertise::Listeners;
 use super::node_ports::check_node_ports;
 use super::passthrough::{self, Routed};
-use super::{COMPONENT, forwarding, shared};
-use crate::model::part::format::{host_mistake, is_host};
+use super::settings::Address;
+use super::{COMPONENT, fixed_ips, forwarding, shared};
+use crate::model::part::format::{IpAddress, host_mistake, is_host};
 use crate::model::part::listener::{BrokerHosts, Listener};
 use crate::model::resolved::{
     Audience, Context, Endpoint, Instance, NamedPort, Node, Pool, TemplateObject, service_fields, service_port,
@@ -30,6 +31,7 @@ pub fn expose(context: &Context, instances: &mut [Instance], listeners: &Listene
                 pool.nodes.iter().map(move |node| (at, ExposedBroker { context, listeners, key, listener, pool, node }))
             })
             .collect();
+        fixed_ips::check(context, key, listener, findings);
         let ways = listener.expose.ways();
         if ways.len() > 1 {
             let fix = format!("keep one of {} and set the rest to null", ways.join(" and "));
@@ -148,6 +150,8 @@ fn bootstrap(
     listener: &Listener,
 ) -> Option<(TemplateObject, String)> {
     let mut port = service_port(instance, &NamedPort::new(key, listener.port.0));
+    let ip = listener.expose.load_balancer.as_ref().and_then(|balancer| balancer.bootstrap_ip.as_ref());
+    let ip_as_host = ip.map(IpAddress::as_host);
     let (host, number) = match (&listener.expose.node_port, listener.expose.hosts(listener.port)) {
         (Some(node_port), _) => {
             let number = node_port.bootstrap?;
@@ -155,7 +159,8 @@ fn bootstrap(
             ("<node>", number.0)
         }
         (None, Some(hosts)) if !hosts.bootstrap.is_empty() => (hosts.bootstrap, hosts.port.0),
-        _ => return None,
+        (None, Some(hosts)) => (ip_as_host.as_deref()?, hosts.port.0),
+        (None, None) => return None,
     };
     let is_for_one = |value: &String| ["{id}", "{ordinal}"].iter().any(|variable| value.contains(variable));
     let for_all = annotations(listener).into_iter().flatten().filter(|(_, value)| !is_for_one(value));
@@ -164,7 +169,7 @@ fn bootstrap(
         file: format!("service-{key}-bootstrap.yaml"),
         name: format!("{}-{key}-bootstrap", instance.name),
         annotations: instance.annotated(&annotations),
-        ..instance.object(BROKER_SERVICE, outer_fields(listener, json!(shared::selector(context, instance)), port))
+        ..instance.object(BROKER_SERVICE, outer_fields(listener, json!(shared::selector(context, instance)), port, ip))
     };
     Some((service, format!("{host}:{number}")))
 }
@@ -178,7 +183,7 @@ fn annotations(listener: &Listener) -> Option<&IndexMap<String, String>> {
 
 /// Returns the fields of a Service for clients outside the cluster. An Ingress or route leads to a Service that only
 /// the cluster can reach.
-fn outer_fields(listener: &Listener, selector: Value, mut port: Value) -> Map<String, Value> {
+fn outer_fields(listener: &Listener, selector: Value, mut port: Value, ip: Option<&IpAddress>) -> Map<String, Value> {
     let balancer = listener.expose.load_balancer.as_ref();
     let kind = match (&listener.expose.node_port, balancer) {
         (Some(_), _) => "NodePort",
@@ -192,6 +197,7 @@ fn outer_fields(listener: &Listener, selector: Value, mut port: Value) -> Map<St
     fields.insert("selector".into(), selector);
     if let Some(balancer) = balancer {
         fields.insert("loadBalancerClass".into(), json!(balancer.class));
+        fields.insert("loadBalancerIP".into(), json!(ip));
         if !balancer.source_ranges.is_empty() {
             fields.insert("loadBalancerSourceRanges".into(), json!(balancer.source_ranges));
         }
@@ -246,8 +252,11 @@ impl ExposedBroker<'_> {
 
     /// True if the values name the host that this broker advertises, whatever leads there.
     fn has_own_host(&self) -> bool {
-        let broker = self.context.values.kafka.brokers.get(&self.node.id.to_string());
-        broker.and_then(|broker| broker.advertise.get(self.key)).is_some_and(|own| !own.host.is_empty())
+        self.own_address().is_some_and(|address| !address.host.is_empty() || address.load_balancer_ip.is_some())
+    }
+
+    fn own_address(&self) -> Option<&Address> {
+        self.context.values.kafka.brokers.get(&self.node.id.to_string())?.advertise.get(self.key)
     }
 
     /// Returns the Service that leads to this broker only.
@@ -261,7 +270,8 @@ impl ExposedBroker<'_> {
         if let Some(node_port) = self.node_port() {
             port["nodePort"] = node_port.into();
         }
-        let mut fields = outer_fields(listener, pod_selector(instance, ordinal), port);
+        let ip = self.own_address().and_then(|address| address.load_balancer_ip.as_ref());
+        let mut fields = outer_fields(listener, pod_selector(instance, ordinal), port, ip);
         // A broker leads partitions before the roll gate makes it Ready, so clients must already reach it.
         fields.insert("publishNotReadyAddresses".into(), true.into());
         // Clients of the old chart connect to any node, which forwards them.

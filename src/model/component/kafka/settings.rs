@@ -7,7 +7,7 @@ use super::pool::PoolSettings;
 use super::scaling::{Rebalance, ScaleGuard};
 use crate::model::part::authorization::Authorization;
 use crate::model::part::disk::Disk;
-use crate::model::part::format::{NodeId, Port, Replicas, Seconds};
+use crate::model::part::format::{IpAddress, NodeId, Port, Replicas, Seconds};
 use crate::model::part::listener::Listener;
 use crate::model::part::placement::Placement;
 use crate::model::part::plugin::Plugin;
@@ -140,6 +140,10 @@ pub struct Address {
     pub host: String,
     /// Port. Unset: the same as for the other brokers.
     pub port: Option<Port>,
+    /// Fixed IP of this broker's load balancer, if the listener has `expose.loadBalancer`. The broker advertises it unless a `host`
+    /// is set here or there.
+    #[serde(rename = "loadBalancerIP")]
+    pub load_balancer_ip: Option<IpAddress>,
 }
 
 /// Rack awareness: the source of `broker.rack`. Kafka uses racks to spread replicas over zones.
