@@ -50,6 +50,32 @@ fn strimzi_listeners_keep_their_limits_or_stay_inside() {
 }
 
 #[test]
+fn strimzi_brokers_keep_their_addresses() {
+    let import = |kind: &str, entry: &str, more: &str| {
+        let brokers =
+            [3, 4, 5].map(|id| format!("{{ broker: {id}, {} }}", entry.replace('#', &id.to_string()))).join(", ");
+        let listener = format!(
+            "name: out, port: 9094, type: {kind}, tls: true, configuration: {{ brokers: [{brokers}], {more} }}"
+        );
+        New::of("strimzi", &strimzi(&format!("listeners: [{{ {listener} }}]")), &[])
+    };
+    let fixed = import("loadbalancer", "loadBalancerIP: 10.0.0.#", "bootstrap: { loadBalancerIP: 10.0.0.9 }");
+    let mut ips: Vec<_> = fixed.objects.iter().filter_map(|object| object["spec"]["loadBalancerIP"].as_str()).collect();
+    ips.sort_unstable();
+    assert_eq!(ips, ["10.0.0.3", "10.0.0.4", "10.0.0.5", "10.0.0.9"], "{:#}", fixed.report);
+    fixed.is_settled("loadBalancerIP");
+    for (entry, address) in [
+        ("advertisedHost: k.example.com, advertisedPort: 910#", "OUT://k.example.com:9105"),
+        ("advertisedHost: b#.example.com", "OUT://b5.example.com:9094"),
+    ] {
+        let routed = import("cluster-ip", entry, "");
+        assert!(routed.values["kafka"]["listeners"]["out"]["expose"]["clusterIP"].is_object(), "{:#}", routed.report);
+        let mut files = routed.objects.iter().filter_map(|object| object["data"]["pod-2.properties"].as_str());
+        assert!(files.any(|file| file.contains(address)), "{:#}", routed.values);
+    }
+}
+
+#[test]
 fn bitnami_services_keep_their_limits_or_stay_inside() {
     let import = |service: &str, more: &str| {
         let names = "loadBalancerNames: [b0.example.com, b1.example.com, b2.example.com]";

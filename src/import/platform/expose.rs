@@ -3,6 +3,8 @@
 //! An annotation, a label or a class can be all that keeps a load balancer private. So a listener is exposed only if the
 //! new objects can have every such [`Limits`] of the old ones.
 
+use std::ops::Range;
+
 use indexmap::IndexMap;
 use serde_json::Value;
 
@@ -130,16 +132,26 @@ impl Limits {
     }
 }
 
-/// Returns the number of the new brokers.
-fn brokers(c: &Conversion) -> u64 {
-    let Some(kafka) = c.draft.item(&["kafka"]) else { return 0 };
+/// Returns the ids of the new brokers, with one range for each pool.
+pub fn broker_ids(c: &Conversion) -> Vec<Range<u64>> {
+    let Some(kafka) = c.draft.item(&["kafka"]) else { return Vec::new() };
     let pools = c.draft.item(&["kafka", "pools"]).into_iter().flat_map(|pools| pools.inside.entries.values());
     let has_brokers = |roles: &Value| roles.as_array().is_none_or(|roles| roles.contains(&"broker".into()));
-    let sections = pools.chain([kafka]).filter(|section| section.inside.get(&["roles"]).is_none_or(has_brokers));
-    sections.filter_map(|section| section.inside.get(&["replicas"])?.as_u64()).sum()
+    let sections =
+        [kafka].into_iter().chain(pools).filter(|section| section.inside.get(&["roles"]).is_none_or(has_brokers));
+    let ranges = sections.filter_map(|section| {
+        let first = section.inside.get(&["nodeIds", "first"]).and_then(Value::as_u64).unwrap_or(0);
+        Some(first..first.saturating_add(section.inside.get(&["replicas"])?.as_u64()?))
+    });
+    ranges.collect()
 }
 
-/// Exposes a listener by a host for each broker. `way` is `loadBalancer`, `ingress` or `route`. False if it is not exposed,
+/// Returns the number of the new brokers.
+pub fn brokers(c: &Conversion) -> u64 {
+    broker_ids(c).iter().map(|ids| ids.end - ids.start).sum()
+}
+
+/// Exposes a listener by a host for each broker. `way` is `loadBalancer`, `ingress`, `route` or `clusterIP`. False if it is not exposed,
 /// because there is no host or a limit would be lost.
 pub fn hosts(c: &mut Conversion, hit: &Hit, way: &str, host: Option<String>, limits: &Limits) -> bool {
     let Some(host) = host else {

@@ -2,6 +2,7 @@
 
 use kafka_verdict::dialect::strimzi::OF_LISTENERS;
 
+use super::addresses::{self, Address};
 use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, Writer, helm, row};
 use crate::import::platform::authorization::Authorization;
@@ -26,7 +27,7 @@ const CONFIGURATION: &[Row] = &[
     row("bootstrap.labels", PATCH),
     row("perBrokerAnnotationsTemplate", PATCH),
     row("perBrokerLabelsTemplate", PATCH),
-    row("bootstrap.loadBalancerIP", PATCH),
+    row("bootstrap.loadBalancerIP", To::Open("set `expose.loadBalancer.bootstrapIP`")),
     row("externalTrafficPolicy", PATCH),
     row("finalizers", PATCH),
     row("ipFamilies", PATCH),
@@ -90,7 +91,7 @@ fn listener(c: &mut Conversion, hit: &Hit, (name, port, has_tls): (&str, u64, bo
             restrict(c, &peers);
         }
         let configuration = hit.first(&["configuration", "overrides"]).unwrap_or_else(|| hit.part("configuration"));
-        outside(c, hit, &configuration, templates);
+        outside(c, &listener.name, hit, &configuration, templates);
         c.walk(&[CONFIGURATION], &configuration);
         c.walk(&[], hit);
     });
@@ -112,7 +113,7 @@ fn restrict(c: &mut Conversion, peers: &Hit) {
 }
 
 /// Converts the type of a listener, and the addresses of its brokers.
-fn outside(c: &mut Conversion, listener: &Hit, configuration: &Hit, templates: &[Hit]) {
+fn outside(c: &mut Conversion, name: &str, listener: &Hit, configuration: &Hit, templates: &[Hit]) {
     let kind = listener.part("type");
     let way = match c.text(listener, "type", "expose").as_deref() {
         None | Some("internal") => return,
@@ -120,41 +121,39 @@ fn outside(c: &mut Conversion, listener: &Hit, configuration: &Hit, templates: &
         Some("loadbalancer") => "loadBalancer",
         Some("ingress") => "ingress",
         Some("route") => "route",
-        Some("cluster-ip") => {
-            return c.open(
-                &kind,
-                "the listener is internal now; set `expose.clusterIP`, and lead your router to the new Services",
-            );
-        }
+        Some("cluster-ip") => "clusterIP",
         Some(_) => {
             return c.open(&kind, "the listener is internal now; `expose` has the ways to reach it from outside");
         }
     };
     let to = format!("expose.{way}");
-    let (mut ports, mut hosts) = (Vec::new(), Vec::new());
-    let brokers = c.list(configuration, "brokers");
-    for broker in &brokers {
-        let id = c.number(broker, "broker", &to).unwrap_or_default();
-        ports.extend(c.number(broker, "nodePort", &to).map(|port| (id, port)));
-        let names = ["advertisedHost", "host"].map(|key| c.text(broker, key, &to));
-        let dns = broker.tree.get(&["annotations", expose::DNS_NAME]).and_then(helm::text);
-        let dns = dns.map(|name| name.trim_end_matches('.').to_owned());
-        hosts.extend(names.into_iter().flatten().chain(dns).next().map(|host| (id, host)));
-    }
+    let brokers = addresses::read(c, configuration, &to);
+    let hosts: Vec<_> = brokers.iter().filter_map(|broker| Some((broker.old_id, broker.host.clone()?))).collect();
     let patterns = ["advertisedHostTemplate", "hostTemplate"].map(|key| c.text(configuration, key, &to));
     let template = patterns.into_iter().flatten().next().map(|text| text.replace("{nodeId}", "{id}"));
     let host = template.filter(|text| !text.contains("{nodePodName}")).or_else(|| expose::pattern(&hosts));
     let mut limits = Limits { others: listener.get("networkPolicyPeers").into_iter().collect(), ..Limits::default() };
     if way != "nodePort" {
         add_limits(&mut limits, way, configuration, templates);
-        if expose::hosts(c, &kind, way, host, &limits) {
+        let ip = |broker: &Address| broker.source.get("loadBalancerIP");
+        let has_ips = way == "loadBalancer" && addresses::all_have(c, &brokers, |broker| ip(broker).is_some());
+        if !has_ips {
+            // An IP can be all that keeps a load balancer private.
+            limits.others.extend(brokers.iter().filter_map(ip).chain(configuration.get("bootstrap.loadBalancerIP")));
+        }
+        let needs_no_pattern = has_ips || addresses::all_have(c, &brokers, |broker| broker.host.is_some());
+        let host = host.or(needs_no_pattern.then(String::new));
+        if expose::hosts(c, &kind, way, host.clone(), &limits) {
             c.below(&["expose", way], |c| balanced(c, configuration, way));
+            addresses::write(c, &brokers, name, way, &host.unwrap_or_default());
+            if way == "clusterIP" {
+                c.open(&kind.implied("router"), "lead your router to the new Services");
+            }
         } else if let Some(ranges) = configuration.get("loadBalancerSourceRanges") {
             c.open(&ranges, "set them as `sourceRanges` when you expose the listener");
         }
     } else if limits.copy(c, &kind, way) {
-        ports.sort_unstable();
-        expose::node_ports(c, &kind, &ports.iter().map(|(_, port)| *port).collect::<Vec<_>>());
+        expose::node_ports(c, &kind, &brokers.iter().filter_map(|broker| broker.node_port).collect::<Vec<_>>());
         if let Some(port) = c.number(configuration, "bootstrap.nodePort", &to) {
             c.set(&["expose", way, "bootstrap"], port, kind.origin());
         }
@@ -168,9 +167,9 @@ fn outside(c: &mut Conversion, listener: &Hit, configuration: &Hit, templates: &
         row("annotations", To::Open("set `annotations` in `expose`, with `{id}` for the broker")),
         row("advertisedPort", To::Open("set it in `advertise` of kafka.brokers")),
         row("labels", PATCH),
-        row("loadBalancerIP", PATCH),
+        row("loadBalancerIP", To::Open("set it in `advertise` of kafka.brokers")),
     ];
-    brokers.iter().for_each(|broker| c.walk(&[BROKER], broker));
+    brokers.iter().for_each(|broker| c.walk(&[BROKER], &broker.source));
 }
 
 /// Adds what the listener and the templates set on the objects that clients outside connect to.
@@ -204,20 +203,24 @@ fn add_limits(limits: &mut Limits, way: &str, configuration: &Hit, templates: &[
     limits
         .others
         .extend(of_templates.filter_map(|object| object.first(&["metadata.labels", "loadBalancerSourceRanges"])));
-    limits
-        .others
-        .extend(brokers.iter().chain([&bootstrap]).filter_map(|object| object.first(&["labels", "loadBalancerIP"])));
+    limits.others.extend(brokers.iter().chain([&bootstrap]).filter_map(|object| object.get("labels")));
     limits.others.extend(configuration.get("perBrokerLabelsTemplate"));
 }
 
 fn balanced(c: &mut Conversion, configuration: &Hit, way: &str) {
-    let keys = [("bootstrap.host", "bootstrap"), ("class", "class"), ("loadBalancerSourceRanges", "sourceRanges")];
+    let keys = [
+        ("bootstrap.host", "bootstrap"),
+        ("bootstrap.loadBalancerIP", "bootstrapIP"),
+        ("class", "class"),
+        ("loadBalancerSourceRanges", "sourceRanges"),
+    ];
     let lacks_bootstrap = way == "loadBalancer" && configuration.is_off("createBootstrapService");
     if let Some(host) = configuration.get("bootstrap.host").filter(|_| lacks_bootstrap) {
         c.ignore(&host, "the listener has no bootstrap Service");
     }
     let fits = |to: &str| match to {
         "bootstrap" => !lacks_bootstrap,
+        "bootstrapIP" => way == "loadBalancer" && !lacks_bootstrap,
         _ => way == "loadBalancer" || (to, way) == ("class", "ingress"),
     };
     for (key, to) in keys.into_iter().filter(|(_, to)| fits(to)) {

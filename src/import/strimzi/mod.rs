@@ -1,5 +1,6 @@
 //! Resources of Strimzi, from `v1alpha1` to `v1`.
 
+mod addresses;
 mod connect;
 mod entities;
 mod listeners;
