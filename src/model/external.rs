@@ -4,10 +4,11 @@
 use std::collections::BTreeSet;
 
 use kube_verdict::source::{Findings, excerpt};
+use kube_verdict::text::config_key;
 
 use super::component::COMPONENTS;
 use super::part::format::{is_address, is_host};
-use super::part::sasl::CustomLogin;
+use super::part::sasl::{ClientLogin, CustomLogin};
 use super::part::secret::SecretKey;
 use super::resolved::{
     Context, HttpServer, Instance, Security, Tls, UNWIRED_CLIENT, check_mechanisms, check_reference, is_allowable,
@@ -124,13 +125,48 @@ pub(crate) fn check_kafka(context: &Context, section: &[&str], kafka: &ExternalK
         ([(mechanism, login)], None) => {
             let path = [&path[..], &[mechanism.key()]].concat();
             check_reference(context, &path, ("secret", &login.secret), &[("clients", &login.clients)], findings);
+            check_jaas_key(context, &path, login, findings);
+            check_username(context, &path, &login.as_custom(*mechanism), findings);
         }
         ([], Some(custom)) => check_custom(context, &[&path[..], &["custom"]].concat(), custom, findings),
         (all, custom) => check_mechanisms(context, &path, all.len() + usize::from(custom.is_some()), findings),
     }
 }
 
+/// Reports a `clients` that is meant for a password.
+fn check_jaas_key(context: &Context, path: &[&str], login: &ClientLogin, findings: &mut Findings) {
+    let path = [path, &["clients"]].concat();
+    let sentence = "`clients` names the key with a whole JAAS line, and not with a password";
+    let fix = format!("for a password, replace it by `passwordKey: {}`, beside `username`", excerpt(&login.clients));
+    if !login.username.is_empty() && login.clients != ClientLogin::default().clients {
+        context.error(findings, "bad-reference", &path, sentence, fix);
+    } else if login.clients.to_lowercase().trim_end_matches('s').ends_with("password") {
+        context.warning(findings, UNWIRED_CLIENT, &path, sentence, fix);
+    }
+}
+
+fn check_username(context: &Context, path: &[&str], login: &CustomLogin, findings: &mut Findings) {
+    let mut report =
+        |rule, key, sentence: &str, fix: &str| context.error(findings, rule, &[path, &[key]].concat(), sentence, fix);
+    // A config provider would replace `${...}`.
+    if login.username.contains(char::is_control) || login.username.contains("${") {
+        report("bad-format", "username", "a user name cannot have control characters or `${`", "write the name itself");
+    }
+    let Some(key) = &login.password_key else { return };
+    if login.username.is_empty() {
+        report("missing-key", "passwordKey", "this password has no user", "set `username`");
+    } else if !config_key(key).is_empty() {
+        report(
+            "bad-reference",
+            "passwordKey",
+            "this cannot be a key of a Secret",
+            "write the key that holds the password",
+        );
+    }
+}
+
 fn check_custom(context: &Context, path: &[&str], custom: &CustomLogin, findings: &mut Findings) {
+    check_username(context, path, custom, findings);
     let is_made_of = |text: &str, more: &str| text.chars().all(|c| c.is_ascii_alphanumeric() || more.contains(c));
     let mut report = |key: &str, sentence: &str, fix: &str| {
         context.error(findings, "custom-mechanism", &[path, &[key]].concat(), sentence, fix);
@@ -138,7 +174,11 @@ fn check_custom(context: &Context, path: &[&str], custom: &CustomLogin, findings
     if custom.mechanism.is_empty() || !is_made_of(&custom.mechanism, "-_") {
         report("mechanism", "this is no name of a SASL mechanism", "write one such as `AWS_MSK_IAM`");
     }
-    if custom.login_module.is_empty() == custom.secret.is_empty() {
+    if !custom.username.is_empty() {
+        if custom.login_module.is_empty() || custom.secret.is_empty() {
+            report("username", "a user needs a login module and a password", "set both `loginModule` and `secret`");
+        }
+    } else if custom.login_module.is_empty() == custom.secret.is_empty() {
         report("loginModule", "clients need exactly one JAAS line", "set either `loginModule` or `secret`");
     }
     for (key, class) in [("loginModule", &custom.login_module), ("callbackHandler", &custom.callback_handler)] {
@@ -171,14 +211,15 @@ impl ExternalKafka {
     /// Returns the TLS and SASL settings of the components.
     pub fn security(&self) -> Security {
         let login = self.authentication.as_ref().and_then(|all| all.mechanisms().into_iter().next());
-        Security {
-            tls: self.tls.as_ref().map(|tls| Tls::new(&tls.secret, &tls.ca, &tls.client_secret)),
-            sasl: login.map(|(mechanism, login)| {
-                (mechanism, SecretKey { secret: login.secret.clone(), key: login.clients.clone() })
-            }),
-            is_per_component: false,
-            custom: self.authentication.as_ref().and_then(|all| all.custom.clone()),
-        }
+        let (sasl, custom) = match login {
+            Some((mechanism, login)) if login.username.is_empty() => {
+                (Some((mechanism, SecretKey::of(&login.secret, &login.clients))), None)
+            }
+            Some((mechanism, login)) => (None, Some(login.as_custom(mechanism))),
+            None => (None, self.authentication.as_ref().and_then(|all| all.custom.clone())),
+        };
+        let tls = self.tls.as_ref().map(|tls| Tls::new(&tls.secret, &tls.ca, &tls.client_secret));
+        Security { tls, sasl, is_per_component: false, custom }
     }
 }
 

@@ -3,6 +3,7 @@
 use anyhow::{Result, anyhow};
 
 use crate::model::part::sasl::Mechanism;
+pub(crate) use crate::model::part::sasl::jaas_quoted as quoted;
 use crate::model::resolved::is_subject;
 use crate::model::security::{component_user, interfaces};
 use crate::model::{Platform, Values};
@@ -18,11 +19,6 @@ fn password() -> Result<String> {
     let mut bytes = [0; 24];
     getrandom::fill(&mut bytes).map_err(|error| anyhow!("cannot get random numbers: {error}"))?;
     Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
-}
-
-/// Returns a text as the value of an option in a JAAS line.
-pub(crate) fn quoted(text: &str) -> String {
-    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
 }
 
 /// Returns the JAAS line of a client.

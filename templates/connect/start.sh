@@ -5,6 +5,12 @@ set -eu
 . /etc/cpgen/config/functions.sh
 
 configure connect-distributed.properties
+# Connect puts these into the JAAS lines of mirrors as they are.
+for file in /etc/cpgen/mirror-passwords/*/{,.[!.]}*; do
+  [ -f "$file" ] || continue
+  quoted=/tmp/mirror-passwords/${file#*/mirror-passwords/}
+  (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$(<"$file")" >"$quoted")
+done
 await_brokers
 export EXTRA_ARGS='-name connectDistributed'
 # The volume of Confluent's images for JDBC drivers and the like.

@@ -174,8 +174,24 @@ pkcs8() {
   printf '%s\n' '-----BEGIN PRIVATE KEY-----' "$(printf %b "${key// /\\x}" | base64 -w 64)" '-----END PRIVATE KEY-----'
 }
 
-# secret_properties: prints a property for each mounted key of a Secret. The file is SECRET/KEY/PROPERTY. A property that
-# ends in `.location` wants the file itself, others what is in it.
+# jaas_text TEXT: prints TEXT as it must stand between the quotes of a JAAS option. A config provider would replace ${...}.
+jaas_text() {
+  local text=$1 slash=\\ special
+  for special in "$slash" '"' '{'; do text=${text//"$special"/"$slash$special"}; done
+  text=${text//$'\n'/"${slash}n"}
+  printf %s "${text//$'\r'/"${slash}r"}"
+}
+
+# jaas_start PROPERTY FILE: prints the line of this property without its final semicolon.
+jaas_start() {
+  local line
+  while IFS= read -r line; do
+    [[ $line != "$1"=* ]] || printf %s "${line%;} "
+  done <"$2"
+}
+
+# secret_properties FILE: prints a property for each mounted key of a Secret. The file is SECRET/KEY/PROPERTY. A property that
+# ends in `.location` wants the file itself, others what is in it. `sasl.jaas.password` completes the JAAS line in FILE.
 secret_properties() {
   local file text key
   for key in ${CPGEN_SECRET_KEYS:-}; do
@@ -187,7 +203,13 @@ secret_properties() {
     [[ $file == *.location ]] || text=$(tr '\0' '\377' <"$file") # a NUL would get lost; 377 is in no UTF-8 text
     [[ $file != *.truststore.location ]] || text=$(trust_store "$file")
     [[ $file != *ssl.keystore.key ]] || text=$(pkcs8 "$text")
-    printf '%s=' "${file##*/}"
+    if [[ $file == *sasl.jaas.password ]]; then
+      key=${file##*/}
+      jaas_start "${key%password}config" "${1:-/dev/null}"
+      text="password=\"$(jaas_text "$text")\";"
+    else
+      printf '%s=' "${file##*/}"
+    fi
     if ! escaped "$text"; then
       file=${file#/etc/cpgen/secrets/}
       key=${file#*/}
@@ -208,7 +230,7 @@ configure() {
     {
       cat "$config/$name" "$@"
       [ -f "$config/pod.properties" ] && pod_properties "${pod_file:-$config/pod.properties}"
-      secret_properties
+      secret_properties "$config/$name"
     } >"/tmp/$name"
     [ -z "${CPGEN_KEY_STORES:-}" ] ||
       "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx32m -cp /etc/cpgen/tls-agent/cpgen.jar dev.cpgen.tls.KeyStores "/tmp/$name"

@@ -4,6 +4,7 @@
 mod disks;
 mod empty_controller;
 mod gates;
+mod logins;
 mod removal;
 mod shared;
 mod startup;

@@ -23,7 +23,7 @@ use crate::model::part::settings::component;
 use crate::model::part::workload::{Autoscaling, Workload};
 use crate::model::resolved::{
     Context, Files, Handler, HttpSecurity, Instance, InstancePlan, Java, Kafka, NamedPort, Properties,
-    check_token_urls, connector_secrets, env_from_field, keep_jmx,
+    check_token_urls, connector_secrets, env_from_field, keep_jmx, mirror_passwords,
 };
 
 component! {
@@ -224,6 +224,7 @@ fn instance<'a>(
     http.add_users("org.apache.kafka.connect.rest.basic.auth.extension.PropertyFileLoginModule", &mut config);
     let mut instance = Instance::new(context, &plan);
     secrets.mount("connectors", &mut instance.storage);
+    mirror_passwords(context, cluster).mount("mirror-passwords", &mut instance.storage);
     http.serve(context, &plan.section, LISTENER, &mut instance, findings);
     for converter in CONVERTERS {
         let registry = context.facts.schema_registry.as_ref();

@@ -6,7 +6,7 @@ use super::{Mirror, MirrorState, Names, copies};
 use crate::model::Values;
 use crate::model::component::connect;
 use crate::model::component::provisioning::{Connector, ConnectorState};
-use crate::model::resolved::{Kafka, MAIN, Properties, Security};
+use crate::model::resolved::{JAAS_PASSWORD, Kafka, MAIN, Properties, Security, quoted_password};
 
 /// The property with the name of the mirror. The provisioning Job guards connectors that have it.
 pub(crate) const MARK: &str = "cpgen.mirror";
@@ -117,8 +117,17 @@ fn connector(values: &Values, kafka: &Kafka, name: &str, mirror: &Mirror) -> Con
         config.set(&format!("{prefix}bootstrap.servers"), bootstrap);
         security.properties(&[prefix], &mut config);
         for (key, at) in security.secrets(&[prefix]) {
+            let is_password = key.ends_with(JAAS_PASSWORD);
+            let key = key.replace(JAAS_PASSWORD, "sasl.jaas.config");
             let of_workers = key.strip_prefix("target.cluster.").zip(mirror.workers(values));
             let own = of_workers.and_then(|(key, workers)| workers.config_from_secrets.get(key)).cloned();
+            if is_password
+                && own.is_none()
+                && let Some(login) = &security.custom
+            {
+                config.set(&key, format!("{} password={};", login.jaas_start(), quoted_password(&at)));
+                continue;
+            }
             secrets.insert(key.replace("truststore.location", "truststore.certificates"), own.unwrap_or(at));
         }
     }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::oauth::OAuth;
+use super::secret::SecretKey;
 use super::volume::Volume;
 
 /// SASL on a listener. Set one mechanism, or several. Brokers among themselves use PLAIN, and the platform's components the
@@ -66,12 +67,37 @@ pub struct CustomLogin {
     pub login_module: String,
     /// Secret with the whole `sasl.jaas.config` in the key `clients`.
     pub secret: String,
+    /// The option `username` of `loginModule`. With it, set `secret` too, which then has only the password.
+    pub username: String,
+    /// Key with the password of `username`. Unset: `password`.
+    pub password_key: Option<String>,
     /// `sasl.client.callback.handler.class`.
     pub callback_handler: String,
     /// With `OAUTHBEARER`: the URL at which clients get tokens. The JAAS line in `secret` has their `clientId` and `clientSecret`.
     pub token_url: String,
     /// Jars for the class path of all clients. Unset: the images have them.
     pub jars: Option<Jars>,
+}
+
+impl CustomLogin {
+    /// Returns where the password of `username` is.
+    pub(crate) fn password(&self) -> Option<SecretKey> {
+        let key = self.password_key.as_deref().unwrap_or("password");
+        (!self.username.is_empty()).then(|| SecretKey::of(&self.secret, key))
+    }
+
+    /// Returns the JAAS line of `login_module`, without a password and the final semicolon.
+    pub(crate) fn jaas_start(&self) -> String {
+        match self.username.as_str() {
+            "" => format!("{} required", self.login_module),
+            name => format!("{} required username={}", self.login_module, jaas_quoted(name)),
+        }
+    }
+}
+
+/// Returns a text as the value of an option in a JAAS line.
+pub(crate) fn jaas_quoted(text: &str) -> String {
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
 }
 
 /// A volume with jars. Set one source, with the same fields as in a pod.
@@ -111,11 +137,29 @@ pub struct ClientLogin {
     /// Key with the JAAS line, as in `sasl.jaas.config`: `org.apache.kafka.common.security.plain.PlainLoginModule required
     /// username="app" password="B";`.
     pub clients: String,
+    /// User name or API key. With it, the Secret has only the password, and cpgen writes the JAAS line.
+    pub username: String,
+    /// Key with the password of `username`. Unset: `password`.
+    pub password_key: Option<String>,
 }
 
 impl Default for ClientLogin {
     fn default() -> ClientLogin {
-        ClientLogin { secret: String::new(), clients: "clients".into() }
+        ClientLogin { secret: String::new(), clients: "clients".into(), username: String::new(), password_key: None }
+    }
+}
+
+impl ClientLogin {
+    /// Returns the same login with its module spelled out.
+    pub(crate) fn as_custom(&self, mechanism: Mechanism) -> CustomLogin {
+        CustomLogin {
+            mechanism: mechanism.name().to_owned(),
+            login_module: mechanism.login_module().to_owned(),
+            secret: self.secret.clone(),
+            username: self.username.clone(),
+            password_key: self.password_key.clone(),
+            ..CustomLogin::default()
+        }
     }
 }
 

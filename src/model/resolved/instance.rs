@@ -455,7 +455,8 @@ pub fn unless_set(
     for (property, at) in derived {
         let inline = property.replace("ssl.truststore.location", "ssl.truststore.certificates");
         let is_set = |name: &str| config.contains_key(name) || secrets.contains_key(name);
-        if !is_set(property) && !is_set(&inline) {
+        let whole_login = property.replace(super::JAAS_PASSWORD, "sasl.jaas.config");
+        if !is_set(property) && !is_set(&inline) && !is_set(&whole_login) {
             secrets.insert(property.clone(), at.clone());
         }
     }

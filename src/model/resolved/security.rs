@@ -9,6 +9,9 @@ use crate::model::part::secret::SecretKey;
 /// The rule for a client inside the platform that lacks what its peer asks for.
 pub(crate) const UNWIRED_CLIENT: &str = "unwired-client";
 
+/// A password is mounted as if it were this property. The start script adds it to the `sasl.jaas.config` with the same prefix.
+pub(crate) const JAAS_PASSWORD: &str = "sasl.jaas.password";
+
 /// The TLS and SASL settings of clients of a Kafka listener. Every client inside the platform gets them from here: servers, Jobs,
 /// mirrors, reporters and tiered storage. Each takes `properties` and `equip` with its own prefixes.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -19,7 +22,7 @@ pub struct Security {
     pub sasl: Option<(Mechanism, SecretKey)>,
     /// True if each component has its own key in that Secret.
     pub is_per_component: bool,
-    /// Another mechanism, in place of `sasl`.
+    /// Another mechanism, or a login by user name, in place of `sasl`.
     pub custom: Option<CustomLogin>,
 }
 
@@ -132,6 +135,11 @@ impl Security {
         own("ssl.keystore.certificate.chain").or(usual).map(Identity::Certificate)
     }
 
+    /// Returns where its password is, if that is no part of a JAAS line.
+    pub(crate) fn password(&self) -> Option<SecretKey> {
+        self.custom.as_ref()?.password()
+    }
+
     /// `security.protocol`.
     pub fn protocol(&self) -> &'static str {
         protocol(self.tls.is_some(), self.sasl.is_some() || self.custom.is_some())
@@ -150,10 +158,12 @@ impl Security {
             if let Some((mechanism, _)) = &self.sasl {
                 properties.set(&format!("{prefix}sasl.mechanism"), mechanism.name());
             }
-            if let Some(CustomLogin { mechanism, login_module, callback_handler, token_url, .. }) = &self.custom {
+            if let Some(custom @ CustomLogin { mechanism, login_module, callback_handler, token_url, .. }) =
+                &self.custom
+            {
                 properties.set(&format!("{prefix}sasl.mechanism"), mechanism);
                 if !login_module.is_empty() {
-                    properties.set(&format!("{prefix}sasl.jaas.config"), format!("{login_module} required;"));
+                    properties.set(&format!("{prefix}sasl.jaas.config"), format!("{};", custom.jaas_start()));
                 }
                 if !token_url.is_empty() {
                     properties.set(&format!("{prefix}{TOKEN_URL}"), token_url);
@@ -171,6 +181,10 @@ impl Security {
         let mut all = Vec::new();
         for prefix in prefixes {
             all.extend(self.tls.iter().flat_map(|tls| tls.secrets(prefix)));
+            if let Some(password) = self.password() {
+                all.push((format!("{prefix}{JAAS_PASSWORD}"), password));
+                continue;
+            }
             let custom = self.custom.iter().filter(|custom| !custom.secret.is_empty());
             let custom = custom.map(|custom| SecretKey::of(&custom.secret, "clients"));
             let logins = self.sasl.iter().map(|(_, login)| login.clone()).chain(custom);

@@ -53,6 +53,10 @@ pub(super) fn elsewhere() -> Vec<Case> {
             o.file("orders-provisioning-state-0", "state-0.json").contains("\"managedLogins\":true")
         })
         .with(merged(&kafka, &json!({ "topics": { "a": {} } }))),
+        by_name("plain", json!({})).with(kafka.clone()),
+        by_name("scramSha256", json!({})).with(kafka.clone()),
+        by_name("scramSha512", json!({})).with(kafka.clone()),
+        by_name("custom", json!({ "mechanism": "OWN", "loginModule": "a.LoginModule" })).with(kafka.clone()),
         logs_in("scramSha256", |o| logged_in(o, "SCRAM-SHA-256")).with(kafka.clone()),
         logs_in("scramSha512", |o| logged_in(o, "SCRAM-SHA-512")).with(kafka),
         case(json!({ "external": { "schemaRegistry": { "url": "https://own" } } }), |o| {
@@ -102,6 +106,18 @@ fn secured(has_login: bool) -> Value {
 fn logs_in(mechanism: &str, found: fn(&Objects) -> bool) -> Case {
     let login = json!({ mechanism: { "secret": "u", "clients": "own" } });
     case(json!({ "external": { "kafka": { "authentication": login } } }), found)
+}
+
+fn by_name(mechanism: &str, more: Value) -> Case {
+    let login = merged(&json!({ "secret": "u", "username": "app", "passwordKey": "own" }), &more);
+    case(at("external.kafka.authentication", json!({ mechanism: login })), |objects| {
+        let proxy = Instance::of(objects, "restProxy", None);
+        proxy
+            .property("client.sasl.jaas.config")
+            .is_some_and(|line| line.ends_with("LoginModule required username=\"app\";"))
+            && proxy.secret("client.sasl.jaas.password") == Some(("u".into(), "own".into()))
+            && proxy.secret("client.sasl.jaas.config").is_none()
+    })
 }
 
 fn logged_in(objects: &Objects, mechanism: &str) -> bool {
