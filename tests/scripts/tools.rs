@@ -18,10 +18,15 @@ fn run(memory_files: &[(&str, &str)]) -> Result<String, String> {
     let pod = Pod::new();
     pod.0.write("tmp/server.properties", PROPERTIES);
     memory_files.iter().for_each(|(name, content)| pod.0.write(&format!("cgroup/{name}"), content));
-    pod.program("kafka-topics", r#"echo "$KAFKA_HEAP_OPTS ${JMX_PORT-none} $1 $2 $3 $5"; cat "$4""#);
+    pod.program(
+        "kafka-topics",
+        r#"echo "$KAFKA_HEAP_OPTS ${JMX_PORT-none} $1 $2 $3 $5"; echo "options:$KAFKA_OPTS"; cat "$4""#,
+    );
     let script = include_str!("../../src/observe/read/tool.sh").replace("/tmp/", "tmp/").replace("/sys/fs/", "");
     let arguments = ["-c", &script, "bash", "kafka-topics", "--command-config", "--describe"];
-    let output = pod.bash(&arguments, &[("JMX_PORT", "9999"), ("TMPDIR", "tmp")]).output().unwrap();
+    let options = "-Dcom.sun.management.jmxremote.port=5555 -Djava.net.preferIPv6Addresses=true";
+    let output =
+        pod.bash(&arguments, &[("JMX_PORT", "9999"), ("CPGEN_JVM_OPTS", options), ("TMPDIR", "tmp")]).output().unwrap();
     assert_eq!(pod.say("ls tmp", &[]), "empty\nserver.properties\n");
     let text = |bytes| String::from_utf8(bytes).unwrap();
     if output.status.success() { Ok(text(output.stdout)) } else { Err(text(output.stderr)) }
@@ -33,6 +38,7 @@ fn a_tool_logs_in_as_the_broker_does() {
     for expected in [
         "-Xmx341m none --bootstrap-server orders-kafka-2:9091 --command-config --describe\n",
         "\nssl.truststore.type=JKS\nssl.truststore.type=PEM\nsasl.jaas.config=Module required password=\"a\\\\b $c\";\n",
+        "\noptions: -Djava.net.preferIPv6Addresses=true\n",
         "\nsasl.mechanism=PLAIN\nsecurity.protocol=SASL_SSL\n",
     ] {
         assert!(said.contains(expected), "{said}");

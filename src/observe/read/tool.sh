@@ -52,7 +52,12 @@ listener=$(setting inter.broker.listener.name)
 properties=$(mktemp) || exit
 trap 'rm -f "$properties"' EXIT
 client_properties >"$properties"
+# The tool gets the broker's options for logins and networks, and none that opens a port.
+read -ra options <<<"${KAFKA_OPTS:-} ${CPGEN_JVM_OPTS:-}"
 unset JMX_PORT KAFKA_OPTS KAFKA_LOG4J_OPTS
+for option in ${options[@]+"${options[@]}"}; do
+  case $option in -Djava.security.* | -Djava*.net.* | -Dorg.apache.kafka.*) export KAFKA_OPTS="${KAFKA_OPTS:-} $option" ;; esac
+done
 export KAFKA_HEAP_OPTS=-Xmx$((free / 3))m KAFKA_JMX_OPTS=-Dcpgen.tool
 export KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1'
 timeout 60 "$1" --bootstrap-server "$(entry "$(setting advertised.listeners)" "$listener://")" "$2" "$properties" "${@:3}"
