@@ -126,6 +126,7 @@ fn an_upgrade_and_its_rollback() {
     let mut end = killed_everywhere(&lab, &world, "plan", &["metadata"], "new");
     lab.ends(&mut end, "plan --rollback", 1, &["metadata is not rolled back"]);
     lab.ends(&mut world, "plan", 1, &["--accept metadata"]);
+    assert_eq!(world.get("configmap/orders-apply").unwrap()["data"]["awaits"], "metadata");
     killed_everywhere(&lab, &world, "plan --rollback", &[], "old");
 }
 

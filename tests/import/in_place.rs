@@ -201,7 +201,7 @@ fn properties_in_a_secret_are_kept() {
     let (risks, job) = first_stage(&folder, &[]);
     assert_eq!(risks, [""; 0]);
     // Brokers do not list it while it is unset.
-    assert!(job.to_string().contains(r#"{"allow.everyone.if.no.acl.found":1},"old":"","wanted":""}"#), "{job}");
+    assert!(job.to_string().contains(r#"{"allow.everyone.if.no.acl.found":1},"old":"","wanted":"","#), "{job}");
     assert!(
         folder.read("secrets/mill-jaas.yaml").contains("barley")
             && rendered.contains("mill-kafka-controller.rsm.config.key")

@@ -188,6 +188,9 @@ fn the_stage_and_the_lock_are_shown() {
     assert_eq!(site.json(0)["warnings"][0]["kind"], "unfinished-plan");
     site.kept[0]["data"]["resume"] = json!("cpgen apply up");
     assert!(site.screen(0).contains("next: cpgen apply up"));
+    site.kept[0]["data"]["awaits"] = json!("migration-final");
+    let screen = site.screen(0);
+    assert!(screen.contains("this stage is complete") && screen.contains("--accept migration-final"), "{screen}");
     site.kept.push(json!({ "kind": "Lease", "metadata": metadata, "spec": { "holderIdentity": "ann on laptop" } }));
     let screen = site.screen(0);
     assert!(

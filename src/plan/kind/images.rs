@@ -6,7 +6,7 @@
 use kube_verdict::source::Findings;
 
 use crate::model::component::{COMPONENTS, servers};
-use crate::model::resolved::object_name;
+use crate::model::resolved::{Instance, object_name};
 use crate::plan::Side;
 use crate::plan::draft::{Draft, State};
 use crate::plan::edit::below;
@@ -19,7 +19,10 @@ pub(super) const REGISTRY: [&str; 2] = ["images", "registry"];
 pub(super) fn repository<'s>(state: &'s State, section: &[&str]) -> Option<&'s str> {
     let component = COMPONENTS.iter().find(|component| section.first() == Some(&component.key))?;
     let name = object_name(&state.values, component, section.get(2).copied());
-    let image = &state.platform.instances.iter().find(|instance| instance.name == name)?.image;
+    // All pools of brokers have the same image, and the default pool may be empty.
+    let is_of_section =
+        |instance: &&Instance| instance.name == name || section == ["kafka"] && instance.component == "kafka";
+    let image = &state.platform.instances.iter().find(is_of_section)?.image;
     Some(image.split_once('@').or_else(|| image.rsplit_once(':'))?.0)
 }
 
@@ -33,8 +36,7 @@ pub(super) fn pin(section: &[&str], source: &State, next: &mut Side) {
     if is_same(&EDITION, next, source) && is_same(&REGISTRY, next, source) {
         return;
     }
-    // A pool that goes is upgraded like the others.
-    if let Some(repository) = repository(source, section).or_else(|| repository(source, &section[..1])) {
+    if let Some(repository) = repository(source, section) {
         next.set(&below(section, &["image", "repository"]), repository);
     }
 }

@@ -3,7 +3,7 @@
 use kube_verdict::source::Findings;
 use serde_json::json;
 
-use super::{claims, images, leftovers, upgrade};
+use super::{claims, images, leftovers};
 use crate::model::Metadata;
 use crate::model::component::{kraft, zookeeper};
 use crate::model::resolved::object_name;
@@ -43,7 +43,7 @@ pub(in crate::plan) fn stages(draft: &mut Draft) -> Result<(), Findings> {
         if start.kafka_version() == target.version(&target.values.kraft.version) {
             next.take(&["kraft", "image"], &target.side);
         } else {
-            upgrade::follow_repository(&["kraft"], &target, &mut next);
+            next.take(&["kraft", "image", "repository"], &target.side);
         }
         images::pin(&["kraft"], &target, &mut next);
     }

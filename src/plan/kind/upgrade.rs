@@ -60,25 +60,13 @@ fn follow(section: &[&str], now: &State, target: &State, next: &mut Side) {
     }
 }
 
-/// Calls [`follow`] for all pools of brokers or controllers.
+/// Calls [`follow`] for all pools of brokers or controllers, which share one image.
 fn follow_nodes(key: &str, now: &State, target: &State, next: &mut Side) {
-    for section in now.side.sections(key) {
-        follow(&section, now, target, next);
-        if !target.side.has(&section) {
-            follow_repository(&section, target, next);
-        }
-        // With KRaft, all nodes change their edition in one later stage, so they pass through the new version of the old one.
-        if images::is_same(&EDITION, next, target) {
-            images::pin(&section, target, next);
-        }
+    now.side.sections(key).iter().for_each(|section| follow(section, now, target, next));
+    // With KRaft, all nodes change their edition in one later stage, so they pass through the new version of the old one.
+    if images::is_same(&EDITION, next, target) {
+        images::pin(&[key], target, next);
     }
-}
-
-/// Gives nodes only the repository of the target. A pool that goes gets that of the other brokers.
-pub(super) fn follow_repository(section: &[&str], target: &State, next: &mut Side) {
-    let source = if target.side.has(section) { section } else { &section[..1] };
-    let repository = target.side.tree.get(&below(source, &["image", "repository"]));
-    next.put(&below(section, &["image", "repository"]), repository.cloned());
 }
 
 fn changes_edition(now: &State, target: &State) -> bool {
@@ -150,10 +138,8 @@ pub(in crate::plan) fn on_zookeeper(draft: &mut Draft) -> Result<(), Findings> {
         if version == *target.kafka_version() {
             follow_nodes("kafka", &start, &target, &mut next);
         } else if changes_edition(&start, &target) {
-            for pool in start.side.sections("kafka") {
-                follow_repository(&pool, &target, &mut next);
-                images::pin(&pool, &target, &mut next);
-            }
+            next.take(&["kafka", "image", "repository"], &target.side);
+            images::pin(&["kafka"], &target, &mut next);
         }
         if version.minor() > start.kafka_version().minor() && !start.values.kafka.config.contains_key(PROTOCOL) {
             configure(&start, &mut next, PROTOCOL, &of_kafka(start.kafka_version()).to_string());

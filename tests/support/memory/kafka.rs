@@ -100,7 +100,9 @@ impl World {
     }
 
     pub(super) fn start_node(&mut self, pod: &mut Value, template: &Value) {
-        let main = &template["spec"]["containers"][0];
+        // In the pods of cp-helm-charts, an exporter comes first.
+        let containers = &template["spec"]["containers"];
+        let main = &containers[usize::from(text(containers, "/1/name").starts_with("cp-"))];
         let waits = main["env"]
             .as_array()
             .into_iter()
