@@ -14,7 +14,9 @@ fn import(importer: &str, files: &[(&str, &str)], flags: &[&str]) -> (Value, Str
 }
 
 /// Each deploys the release `orders` in `shop`. Its strongest layer has 5 brokers, and only the weakest one has a size.
-const DEPLOYERS: [&str; 7] = [
+const DEPLOYERS: [&str; 8] = [
+    "helmChartInflationGenerator: [{ chartName: CHART, chartVersion: 14.9.3, releaseName: orders, releaseNamespace: shop,
+       valuesLocal: FIVE, values: base.yaml }]",
     "{ apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: { name: orders }, spec: { destination: { namespace: shop }, sources: [
        { chart: CHART, targetRevision: 14.9.3, helm: { valueFiles: [$ops/base.yaml, $ops/prod/five.yaml] } }, { ref: ops } ] } }",
     "{ apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: { name: other }, spec: { destination: { namespace: shop }, source:
@@ -108,4 +110,32 @@ fn the_files_of_a_parent_give_alias_version_and_condition() {
     let (values, report) = import("bitnami", &files, &[]);
     assert_eq!(json!([values["platform"]["version"], values["kafka"]["replicas"]]), json!(["7.3.0", 4]));
     assert!(report.contains("open queue.active: it is false"), "{report}");
+}
+
+#[test]
+fn a_template_gets_the_command_that_evaluates_it() {
+    let message = super::platform::refused("bitnami", "{{- $version := \"19.1.3\" }}\nreleases: []\n", &[]);
+    assert!(message.contains("helm get values"), "{message}");
+}
+
+#[test]
+fn what_a_chart_implies_is_kept_or_reported() {
+    let memory = "resources: { limits: { memory: 8Gi } }";
+    let bitnami = format!(
+        "{{ controller: {{ heapOpts: '-XX:MaxRAMPercentage=75', {memory} }},
+           provisioning: {{ enabled: true, podLabels: {{ mesh: none }}, topics: [{{ name: orders }}] }} }}"
+    );
+    let (values, _) = import("bitnami", &[("old.yaml", &bitnami)], &[]);
+    assert_eq!([&values["kafka"]["heap"], &values["provisioning"]["podLabels"]["mesh"]], ["6Gi", "none"]);
+
+    let confluent = format!(
+        "{{ cp-kafka: {{ image: confluentinc/cp-server, heapOptions: '-XX:MaxRAMPercentage=25', {memory} }},
+           cp-control-center: {{ enabled: false }} }}"
+    );
+    let (values, report) = import("cp-helm-charts", &[("old.yaml", &confluent)], &["--release", "orders"]);
+    assert_eq!([&values["kafka"]["heap"], &values["kafka"]["config"]["confluent.balancer.enable"]], ["2Gi", "false"]);
+    assert!(report.contains("_confluent-metrics"), "{report}");
+
+    let (values, report) = import("cp-helm-charts", &[("old.yaml", "cp-kafka: { imageTag: 5.4.0 }")], &["--fresh"]);
+    assert!(values["kafka"]["image"]["tag"].is_null() && report.contains("open cp-kafka.imageTag"), "{report}");
 }

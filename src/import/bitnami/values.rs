@@ -230,6 +230,11 @@ fn topics(c: &mut Conversion, values: &Hit) {
             c.walk(&[TOPIC], &topic);
         });
     }
+    // A mesh or a NetworkPolicy may know the Job by these.
+    c.within(&["provisioning"], |c| {
+        hit.get("podLabels").iter().for_each(|labels| scheduling::pod_labels(c, labels));
+        hit.get("podAnnotations").iter().for_each(|annotations| scheduling::pod_annotations(c, annotations));
+    });
     for (key, inner) in hit.entries() {
         if ["extraProvisioningCommands", "preScript", "postScript"].contains(&key.as_str())
             && !helm::is_nothing(&inner.tree)

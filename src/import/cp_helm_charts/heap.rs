@@ -10,11 +10,15 @@ use crate::values::Tree;
 /// Converts `heapOptions`, or the image's variable for it: both sizes of the heap, and other options beside them.
 pub fn heap(part: &mut Part, hit: &Hit) {
     let Some(text) = helm::text(&hit.tree) else { return part.wrong(hit, "a text") };
-    let (sizes, others) = java::heap(&text);
+    let (mut sizes, mut others) = java::heap(&text);
+    let limit = limit(part.values);
+    if let Some(share) = limit.and_then(|limit| java::share_of(limit, others.iter().map(String::as_str))) {
+        sizes[0].get_or_insert(share);
+        others.retain(|option| !java::is_share(option));
+    }
     let has_others = !others.is_empty();
     let over = jvm::set(part, hit, jvm::HEAP, others);
     let heap = sizes[0].or(sizes[1]);
-    let limit = limit(part.values);
     let usable = heap.filter(|heap| limit.is_none_or(|limit| *heap < limit));
     // A size of the key that this one replaces goes too.
     if usable.is_some() || part.drafted(&["heap"]).is_some() {

@@ -121,7 +121,7 @@ impl<'a> Release<'a> {
 }
 
 /// True if a tag begins with a version of three numbers.
-fn is_version(tag: &str) -> bool {
+pub fn is_version(tag: &str) -> bool {
     let core = tag.split('-').next().unwrap_or_default();
     let numbers: Vec<&str> = core.split('.').collect();
     numbers.len() == 3 && numbers.iter().all(|n| (1..=3).contains(&n.len()) && n.bytes().all(|b| b.is_ascii_digit()))

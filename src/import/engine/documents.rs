@@ -13,10 +13,20 @@ pub fn documents(source: &Arc<Source>, lines: &mut Vec<Line>) -> Result<Vec<Tree
     let stream = parse_written(source, Reader::Kubectl);
     if !stream.broken.is_empty() {
         // Helmfile and others take YAML 1.2, and this reader explains what is not even that.
-        return values::documents(source);
+        return values::documents(source).map_err(|broken| with_advice_for_templates(source, broken));
     }
     lines.extend(stream.duplicates.into_iter().filter_map(repeated_key));
     Ok(stream.documents.iter().map(|document| tree(source, document)).collect())
+}
+
+fn with_advice_for_templates(source: &Source, broken: Findings) -> Findings {
+    if !source.text.contains("{{") {
+        return broken;
+    }
+    let fix = "cpgen evaluates no `{{ ... }}`; import the output of `helm get values RELEASE`, `helmfile build` or `helm template`";
+    let mut findings = Findings::default();
+    findings.extend(broken.into_iter().map(|finding| Finding { fix: format!("{}. {fix}", finding.fix), ..finding }));
+    findings
 }
 
 fn repeated_key(finding: Finding) -> Option<Line> {

@@ -48,3 +48,14 @@ pub fn written(bytes: u64) -> String {
         _ => bytes.to_string(),
     }
 }
+
+/// Returns the heap that `-XX:MaxRAMPercentage` gives below a memory limit, in whole MiB. cpgen's own `-Xmx` would override it.
+pub fn share_of<'o>(limit: u64, options: impl Iterator<Item = &'o str>) -> Option<u64> {
+    let percent: f64 =
+        options.filter_map(|option| option.strip_prefix("-XX:MaxRAMPercentage=")).last()?.parse().ok()?;
+    (1.0..100.0).contains(&percent).then(|| (((limit >> 20) as f64 * percent / 100.0) as u64) << 20)
+}
+
+pub fn is_share(option: &str) -> bool {
+    option.starts_with("-XX:") && option.contains("RAMPercentage=")
+}

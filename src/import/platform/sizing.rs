@@ -54,6 +54,14 @@ fn resources(c: &mut Conversion, defaults: &Value) {
     if let Some(limit) = get(c, &["resources", "limits", "cpu"]) {
         c.fill_for(&["resources", "requests", "cpu"], limit, "as Kubernetes derives it from the limit");
     }
+    let options = c.drafted(&["jvmOptions"]).and_then(Value::as_array).cloned().unwrap_or_default();
+    let options = options.iter().filter_map(Value::as_str);
+    if let Some(limit) = bytes(get(c, &["resources", "limits", "memory"]).as_deref())
+        && let Some(heap) = java::share_of(limit, options.clone())
+    {
+        c.fill_for(&["heap"], java::written(heap), "`-XX:MaxRAMPercentage` of the memory limit");
+        c.set(&["jvmOptions"], Vec::from_iter(options.filter(|option| !java::is_share(option))), "");
+    }
     let request = bytes(get(c, &["resources", "requests", "memory"]).as_deref());
     let heap = bytes(get(c, &["heap"]).as_deref());
     let needed = request.max(heap.map(|heap| heap.saturating_add(heap / 2)));

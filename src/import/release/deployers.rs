@@ -11,6 +11,9 @@ use crate::import::engine::helm;
 use crate::import::engine::report::{Fate, Line};
 use crate::values::{Node, Tree};
 
+/// The second is an older spelling, with other keys in its items.
+const KUSTOMIZE_CHARTS: [&str; 2] = ["helmCharts", "helmChartInflationGenerator"];
+
 /// One release that a document asks for.
 pub struct Deployment {
     pub name: Option<String>,
@@ -76,7 +79,7 @@ pub fn is_deployer(document: &Tree) -> bool {
         (Some("Application" | "ApplicationSet" | "HelmRelease"), _) => true,
         (Some("HelmChart"), _) => document.get(&["spec", "sourceRef"]).is_none(),
         (_, Node::Map(map)) if !map.is_empty() && map.keys().all(is_of_helmfile) => true,
-        _ => ["releases", "helmCharts"].iter().any(|key| !list(document, &[key]).is_empty()),
+        _ => ["releases"].iter().chain(&KUSTOMIZE_CHARTS).any(|key| !list(document, &[key]).is_empty()),
     }
 }
 
@@ -94,7 +97,8 @@ pub fn read(input: &[&Tree], lines: &mut Vec<Line>) -> Vec<Deployment> {
             Some("HelmChart") => vec![k3s(&document)],
             _ => {
                 let releases = list(&document, &["releases"]).iter().filter_map(|one| helmfile(one, &document, lines));
-                releases.chain(list(&document, &["helmCharts"]).iter().map(|one| kustomize(one, &document))).collect()
+                let charts = KUSTOMIZE_CHARTS.iter().flat_map(|key| list(&document, &[key]));
+                releases.chain(charts.map(|one| kustomize(one, &document))).collect()
             }
         };
         for mut deployment in found {
@@ -261,7 +265,9 @@ fn helmfile(release: &Tree, file: &Tree, lines: &mut Vec<Line>) -> Option<Deploy
 }
 
 fn kustomize(chart: &Tree, kustomization: &Tree) -> Deployment {
-    let (file, values) = (chart.get(&["valuesFile"]).map(file_beside), inline(chart, &["valuesInline"]));
+    let either = |key: &str, older_key: &str| text(chart, &[key]).or(text(chart, &[older_key]));
+    let file = chart.get(&["valuesFile"]).or(chart.get(&["values"])).map(file_beside);
+    let values = inline(chart, &["valuesInline"]).or(inline(chart, &["valuesLocal"]));
     let base = match text(chart, &["valuesMerge"]).as_deref() {
         Some("merge") => [values, file],
         Some("replace") => [values.or(file), None],
@@ -269,9 +275,9 @@ fn kustomize(chart: &Tree, kustomization: &Tree) -> Deployment {
     };
     Deployment {
         name: text(chart, &["releaseName"]),
-        namespace: text(chart, &["namespace"]).or(text(kustomization, &["namespace"])),
-        chart: address([text(chart, &["repo"]), text(chart, &["name"])]),
-        version: text(chart, &["version"]),
+        namespace: either("namespace", "releaseNamespace").or(text(kustomization, &["namespace"])),
+        chart: address([either("repo", "chartRepoUrl"), either("name", "chartName")]),
+        version: either("version", "chartVersion"),
         sources: base
             .into_iter()
             .flatten()

@@ -149,6 +149,13 @@ fn finish(part: &mut Part) {
     apart(part);
     if part.release.adopts() {
         topics(part);
+        if part.text("image").is_some_and(|image| image.ends_with("cp-server")) {
+            part.fill_for(
+                &["config", "confluent.balancer.enable"],
+                "false",
+                "the chart leaves it off, and it moves partitions",
+            );
+        }
         part.fill_for(&["rack", "from"], "none", "no topic can be created while only some brokers have a rack");
         let why = "brokers of the chart answer no questions about their replicas";
         part.set(&["rollGate", "giveUpAfterSeconds"], 300, why);

@@ -6,7 +6,7 @@ use crate::import::cp_helm_charts::containers;
 use crate::import::cp_helm_charts::environment::{self, JMX};
 use crate::import::cp_helm_charts::heap::{self, heap};
 use crate::import::cp_helm_charts::part::{Part, Row, To};
-use crate::import::cp_helm_charts::release::{Release, is_known, minor};
+use crate::import::cp_helm_charts::release::{Release, is_known, is_version, minor};
 use crate::import::engine::draft::Draft;
 use crate::import::engine::report::{Fate, Report};
 use crate::import::engine::{Hit, Writer, helm, pod, row, scheduling};
@@ -167,6 +167,18 @@ fn image(part: &mut Part) {
     if upgrades && is_confluent {
         return;
     }
+    if is_confluent
+        && !part.release.adopts()
+        && is_version(&tag)
+        && !is_known(&tag)
+        && let Some(hit) = part.get("imageTag")
+    {
+        let why = format!(
+            "cpgen begins with 6.0, so the new platform has {}; choose with --upgrade-to",
+            part.release.version
+        );
+        return part.tell(&hit, Fate::Open(why));
+    }
     if upgrades && let Some(hit) = part.get("image") {
         let why = format!("build it on Confluent Platform {}", part.release.version);
         part.tell(&hit, Fate::Open(why));
@@ -186,6 +198,11 @@ pub fn notes(release: &Release, draft: &Draft, report: &mut Report) {
     }
     if release.options.upgrade_to.is_some() && release.enterprise && release.has("cp-kafka") {
         let why = "the brokers become cp-server, which needs a licence from Confluent; `platform.edition: community` takes cp-kafka";
+        report.notes.push(why.into());
+    }
+    if release.enterprise && release.has("cp-kafka") && !release.has("cp-control-center") {
+        let why = "without Control Center, the brokers no longer write to `_confluent-metrics`; if something else reads that topic, \
+                   set `metric.reporters` in kafka.config";
         report.notes.push(why.into());
     }
     if draft.get(&["name"]).and_then(serde_json::Value::as_str) != Some(release.name.as_str()) {
