@@ -121,7 +121,7 @@ fn loosen(schema: &mut Value) {
 fn allow_quotes(schema: &mut Map<String, Value>) {
     let Some(Value::Array(kinds)) = schema.get_mut("type") else { return };
     let pattern = match kinds.first().and_then(Value::as_str) {
-        Some("boolean") => "^(true|false)$",
+        Some("boolean") => "^(true|True|TRUE|false|False|FALSE)$",
         Some("integer") => "^-?(0|[1-9][0-9]*)$",
         Some("number") => r"^-?(0|[1-9][0-9]*)(\.[0-9]+)?$",
         _ => return,

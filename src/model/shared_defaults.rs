@@ -3,7 +3,7 @@ use kube_verdict::source::{Findings, Place};
 use super::component::{COMPONENTS, kafka, monitoring, provisioning};
 use super::{FORMATS, Values};
 use crate::renamed;
-use crate::values::{Entry, Map, Node, Tree, join, layer, onto, remove_needless_quotes};
+use crate::values::{Entry, Map, Node, Tree, join, layer, normalize_scalars, onto};
 
 /// Keys that an additional cluster does not inherit from its component's section, because they must differ between
 /// clusters.
@@ -43,8 +43,8 @@ pub fn apply_shared_defaults(mut defaults: Tree, mut user: Tree, findings: &mut 
             }
         }
     }
+    normalize_scalars::<Values>(&mut merged, &FORMATS);
     super::security::fill(&mut merged);
-    remove_needless_quotes::<Values>(&mut merged, &FORMATS);
     merged
 }
 

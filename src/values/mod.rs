@@ -35,7 +35,7 @@ pub use layer::{layer, onto};
 pub use origin::{text_scalar, write};
 pub use parse::{documents, parse};
 pub use path::{join, quoted};
-pub(crate) use read::remove_needless_quotes;
+pub(crate) use read::normalize_scalars;
 pub use read::{FormatCheck, FormatError, Formats, read};
 pub use set::{Sets, set};
 pub use tree::{Entry, Map, Node, Tree};

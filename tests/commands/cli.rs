@@ -221,7 +221,7 @@ fn standard_input_is_a_layer_like_any_other() {
     assert!(text.contains("statefulset.apps/b-kafka\n"));
     let text = ok(folder.feed(&["render", "-f", "-", "-f", "a.yaml", "-o", "name"], b"name: b\n"));
     assert!(text.contains("statefulset.apps/a-kafka\n"));
-    assert_eq!(ok(folder.feed(&["render", "-f", "-"], b"")), ok(folder.run(&["render", "-f", "/dev/null"])));
+    assert_eq!(folder.feed(&["render", "-f", "-"], b"").stdout, ok(folder.run(&["render", "-f", "/dev/null"])));
 }
 
 #[test]

@@ -109,7 +109,6 @@ fn types() {
         "types",
         &[
             values("text for a number", "kafka:\n  replicas: three\n"),
-            values("a quoted number", "kafka:\n  replicas: \"3\"\n"),
             values("a unit for a number", "kafka:\n  terminationGracePeriodSeconds: 10m\n"),
             values("a fraction for a number", "kafka:\n  replicas: 2.5\n"),
             values("nothing for a number", "kafka:\n  replicas: \"\"\n"),
@@ -129,8 +128,6 @@ fn types() {
             values("yes", "kafka:\n  enabled: yes\n"),
             values("off", "kafka:\n  enabled: off\n"),
             values("1", "kafka:\n  enabled: 1\n"),
-            values("True", "kafka:\n  enabled: True\n"),
-            values("a quoted bool", "kafka:\n  enabled: \"true\"\n"),
             values("a word for a bool", "kafka:\n  enabled: maybe\n"),
             values("a list at the top", "- kafka\n- connect\n"),
             values("a text at the top", "kafka\n"),

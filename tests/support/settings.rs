@@ -67,7 +67,8 @@ fn walk(root: &Value, schema: &Value, path: &mut Vec<String>, found: &mut Vec<Fi
         return add(Kind::Choice, words);
     }
     match kinds(schema).as_slice() {
-        kinds if kinds.contains(&"string") => add(Kind::Text, Vec::new()),
+        // Numbers and booleans may be strings too, so the first type counts.
+        ["string", ..] => add(Kind::Text, Vec::new()),
         kinds if kinds.contains(&"integer") || kinds.contains(&"number") => add(Kind::Number, Vec::new()),
         kinds if kinds.contains(&"boolean") => add(Kind::Truth, Vec::new()),
         kinds if kinds.contains(&"array") => {

@@ -24,7 +24,8 @@ fn show(folder: &Folder, flags: &[&str]) -> Run {
 /// Returns the merged value at `path`, a JSON pointer; null if it is not set.
 fn value(texts: &[&str], flags: &[&str], path: &str) -> Value {
     let run = show(&layers(texts), flags);
-    assert_eq!((run.code, run.stderr.as_str()), (0, ""), "{texts:?} {flags:?}: {}", run.stderr);
+    let has_only_notes = run.stderr.lines().all(|line| line.starts_with("note: "));
+    assert!(run.code == 0 && has_only_notes, "{texts:?} {flags:?}: {}", run.stderr);
     let values: Value = serde_yaml::from_str(&run.stdout).expect("effective values are YAML");
     without_null(values.pointer(path).unwrap_or(&Value::Null))
 }

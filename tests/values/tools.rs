@@ -6,11 +6,13 @@ use crate::support::binary::Folder;
 fn quotes_say_nothing_where_only_one_type_fits() {
     let quoted = r#"
 kafka: { replicas: "4", storage: { disk0: { ephemeral: "true" } }, podLabels: { tier: '1' } }
+connect: { enabled: False }
 ksql: { enabled: "false" }
 defaults: { exporter: { port: "9500" } }
 topics: { orders: { partitions: "6" } }
 "#;
-    let folder = Folder::with(&[("quoted.yaml", quoted), ("plain.yaml", &quoted.replace('"', ""))]);
+    let folder =
+        Folder::with(&[("quoted.yaml", quoted), ("plain.yaml", &quoted.replace('"', "").replace("False", "false"))]);
     for command in [&["render"][..], &["show", "values"]] {
         let [quoted, plain] = ["quoted.yaml", "plain.yaml"].map(|file| folder.run(&[command, &["-f", file]].concat()));
         assert_eq!(quoted.code, 0, "{}", quoted.stderr);

@@ -4,9 +4,9 @@ mod access;
 mod hole;
 mod integer;
 mod item;
-mod quotes;
 mod report;
 mod scalars;
+mod spelling;
 mod stop;
 mod variant;
 
@@ -15,8 +15,8 @@ use std::collections::HashSet;
 
 use item::Item;
 use kube_verdict::source::{Finding, Findings};
-pub(crate) use quotes::remove_needless_quotes;
 use serde::de::DeserializeOwned;
+pub(crate) use spelling::normalize_scalars;
 
 use super::Tree;
 
@@ -83,8 +83,8 @@ struct Reader<'f> {
     found: RefCell<Vec<Finding>>,
     /// True if the last scalar was read as a number.
     numeric: Cell<bool>,
-    /// Numbers and booleans in quotes.
-    needlessly_quoted: RefCell<HashSet<*const Tree>>,
+    /// Numbers and booleans in quotes or with capitals.
+    unusual_scalars: RefCell<HashSet<*const Tree>>,
 }
 
 impl<'f> Reader<'f> {
@@ -94,7 +94,7 @@ impl<'f> Reader<'f> {
             unusable: RefCell::default(),
             found: RefCell::default(),
             numeric: Cell::new(false),
-            needlessly_quoted: RefCell::default(),
+            unusual_scalars: RefCell::default(),
         }
     }
 

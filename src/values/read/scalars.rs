@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use super::integer::{self, Whole};
 use super::item::{Item, Role};
+use super::spelling::is_unusual;
 use crate::values::{Node, scalar};
 
 impl Item<'_> {
@@ -31,16 +32,17 @@ impl Item<'_> {
         }
     }
 
-    /// Returns a boolean. Only `true` and `false` are valid: `yes` and `on` are text in YAML 1.2.
+    /// Returns a boolean. `yes` and `on` are text in YAML 1.2.
     pub(super) fn truth(&self) -> bool {
         let wanted = "`true` or `false`";
-        let Node::Scalar { text, quoted } = &self.tree.node else {
+        let Node::Scalar { text, .. } = &self.tree.node else {
             return self.lost(wanted, "write `true` or `false`");
         };
-        self.note_quotes(*quoted);
+        if let Some(truth) = scalar::bool(text) {
+            self.note_typed();
+            return truth;
+        }
         match text.to_ascii_lowercase().as_str() {
-            _ if text == "true" => true,
-            _ if text == "false" => false,
             "true" | "yes" | "on" | "y" | "1" => self.lost(wanted, "write `true`"),
             "false" | "no" | "off" | "n" | "0" => self.lost(wanted, "write `false`"),
             _ => self.lost(wanted, "write `true` or `false`"),
@@ -51,10 +53,10 @@ impl Item<'_> {
     pub(super) fn whole<N: Whole>(&self) -> N {
         self.reader.numeric.set(true);
         let wanted = "a whole number";
-        let Node::Scalar { text, quoted } = &self.tree.node else {
+        let Node::Scalar { text, .. } = &self.tree.node else {
             return self.lost(wanted, "write a number such as `3`");
         };
-        self.note_quotes(*quoted);
+        self.note_typed();
         match integer::whole::<N>(text) {
             Ok(number) => number,
             Err(doubt) => {
@@ -69,8 +71,8 @@ impl Item<'_> {
     pub(super) fn fraction(&self) -> f64 {
         self.reader.numeric.set(true);
         let (wanted, fix) = ("a number", "write a number such as `0.5`");
-        let Node::Scalar { text, quoted } = &self.tree.node else { return self.lost(wanted, fix) };
-        self.note_quotes(*quoted);
+        let Node::Scalar { text, .. } = &self.tree.node else { return self.lost(wanted, fix) };
+        self.note_typed();
         let bare = text.strip_prefix('-').unwrap_or(text);
         let begins_well = bare.starts_with(|c: char| c.is_ascii_digit());
         let doubtful = bare.len() > 1 && bare.starts_with('0') && !bare.starts_with("0.");
@@ -109,9 +111,9 @@ impl Item<'_> {
     }
 
     /// Notes that only a number or a boolean fits here, so that quotes say nothing.
-    fn note_quotes(&self, is_quoted: bool) {
-        if is_quoted && self.role != Role::Key {
-            self.reader.needlessly_quoted.borrow_mut().insert(self.tree);
+    fn note_typed(&self) {
+        if self.role != Role::Key && is_unusual(self.tree) {
+            self.reader.unusual_scalars.borrow_mut().insert(self.tree);
         }
     }
 
