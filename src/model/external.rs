@@ -154,7 +154,7 @@ fn check_username(context: &Context, path: &[&str], login: &CustomLogin, finding
     }
     let Some(key) = &login.password_key else { return };
     if login.username.is_empty() {
-        report("missing-key", "passwordKey", "this password has no user", "set `username`");
+        report("bad-reference", "passwordKey", "this password has no user", "set `username`");
     } else if !config_key(key).is_empty() {
         report(
             "bad-reference",

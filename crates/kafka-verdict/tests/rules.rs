@@ -18,6 +18,7 @@ fn broken(example: &str) -> BTreeSet<(&'static str, bool)> {
     let title = head.strip_prefix("# ").and_then(|head| head.split_once(' '));
     let server = match title {
         Some(("broker", _)) => Server::Broker,
+        Some(("schema-registry", _)) => Server::SchemaRegistry,
         Some(("topic", _)) => Server::Topic,
         _ => return together("example", example),
     };

@@ -70,7 +70,8 @@ fn every_rule_has_one_entry() {
 }
 
 /// Labels, values and parts of texts that look like the name of a rule.
-const OTHER_WORDS: [&str; 17] = [
+const OTHER_WORDS: [&str; 18] = [
+    "use-annotation",
     "audit-version",
     "catch-all",
     "controller-uid",

@@ -69,24 +69,23 @@ pub fn beside_others(
     name: &str,
     is_set: impl Fn(&str) -> bool,
 ) -> Option<Mistake> {
-    let (offered, is_guess) = match mistake.rule {
-        "unknown-property" => match meant_by_variable(server, version, name) {
-            Some(meant) => (Some(meant), false),
-            None => (nearest(server, version, name).map(|(near, _)| near), true),
-        },
-        MISSING_PREFIX => (with_prefix(server, version, name), true),
-        "removed-property" | "deprecated-property" => (renamed::successor(name).map(str::to_owned), false),
-        "topic-property" => (renamed::of_broker(name).map(str::to_owned), false),
-        "broker-property" => (renamed::of_topic(name).map(str::to_owned), false),
-        _ => (None, false),
+    let offered = match mistake.rule {
+        "unknown-property" => {
+            meant_by_variable(server, version, name).or_else(|| nearest(server, version, name).map(|(near, _)| near))
+        }
+        MISSING_PREFIX => with_prefix(server, version, name),
+        "removed-property" | "deprecated-property" => renamed::successor(name).map(str::to_owned),
+        "topic-property" => renamed::of_broker(name).map(str::to_owned),
+        "broker-property" => renamed::of_topic(name).map(str::to_owned),
+        _ => None,
     };
     let candidates = match offered.as_deref() {
         Some("log.dir" | "log.dirs") => vec!["log.dirs", "log.dir"],
         other => Vec::from_iter(other),
     };
     let Some(taken) = candidates.into_iter().find(|candidate| is_set(candidate)) else { return Some(mistake) };
-    // Who has written the right name too means something else with this one.
-    if is_guess && mistake.severity == Severity::Warning {
+    // A plugin may read the name without a prefix. With `logs.dir`, Bitnami's charts mean the logs of the server.
+    if mistake.rule == MISSING_PREFIX || name == "logs.dir" {
         return None;
     }
     Some(Mistake { fix: format!("remove it: `{taken}` is set already"), ..mistake })

@@ -151,7 +151,11 @@ fn same<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     if process.replicas < 2 || process.origin != Origin::Container {
         return None;
     }
-    let listener = process.list(ADVERTISED).find(|text| !text.contains(['{', '$']))?;
+    let is_shared = |listener: &&str| {
+        let with_own_address = process.advertised_by_id.values().filter(|list| !list.contains(*listener)).count();
+        process.replicas - with_own_address as i64 > 1
+    };
+    let listener = process.list(ADVERTISED).filter(|text| !text.contains(['{', '$'])).take(100).find(is_shared)?;
     let (_, address) = listener.split_once("://")?;
     let sentence = format!(
         "all {} brokers tell clients that they are at {}, so that clients reach the wrong one",

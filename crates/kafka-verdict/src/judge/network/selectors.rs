@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use kube_verdict::pod::items;
 
 use crate::change::words::quoted;
-use crate::judge::spelling::is_alike;
+use crate::judge::spelling::has_alike_labels;
 use crate::judge::{At, Fault, warning};
 use crate::platform::process::Process;
 use crate::platform::{Manifest, Platform, has_address, pod_of, texts};
@@ -49,9 +49,9 @@ fn nobody<'o>(
         let (targets, ports): (Vec<i64>, _) = (targets.take(100).collect(), one.own_ports());
         let has_port = targets.iter().any(|port| ports.contains(port));
         let has_other_ports = !has_port && !targets.is_empty() && !ports.is_empty();
-        let is_close = |(key, value): (&str, &str)| one.label(key).is_some_and(|own| is_alike(own, value));
+
         let is_meant =
-            id.name.starts_with(&one.id.name) && !has_other_ports || has_port && texts(selector).all(is_close);
+            id.name.starts_with(&one.id.name) && !has_other_ports || has_port && has_alike_labels(one, selector);
         // Only an operator knows the labels of its pods.
         one.is_in_cluster() && one.namespace() == id.namespace && differing == 1 && is_meant
     };

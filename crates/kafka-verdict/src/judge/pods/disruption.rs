@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::placement::selects;
 use super::references::of_kind;
 use crate::dialect::cpgen;
-use crate::judge::spelling::is_alike;
+use crate::judge::spelling::has_alike_labels;
 use crate::judge::storage::disks;
 use crate::judge::storage::disks::keeps_data;
 use crate::judge::{At, Fault, found, mistake, probes, warning};
@@ -92,13 +92,8 @@ fn budgets<'o>(platform: &Platform<'o>) -> Vec<Fault<'o>> {
         let processes: Vec<&Process> = near.clone().filter(|one| selects(selector, one)).collect();
         let Some(process) = processes.iter().find(|one| keeps_data(one)).or(processes.first()) else {
             let labels = selector.get("matchLabels");
-            // With `component: broker`, a budget is not meant for the controllers of the same release.
-            let is_close = |one: &&Process| {
-                let mut compared = texts(labels).filter_map(|(key, value)| Some((one.label(key)?, value))).peekable();
-                compared.peek().is_some() && compared.all(|(actual, wanted)| is_alike(actual, wanted))
-            };
             let close = || {
-                near.clone().find(is_close).filter(|_| {
+                near.clone().find(|one| has_alike_labels(one, labels)).filter(|_| {
                     !platform.has_pods(id, labels) && texts(labels).all(|(key, _)| !key.starts_with("strimzi"))
                 })
             };
