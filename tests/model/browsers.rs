@@ -39,7 +39,7 @@ fn components_share_a_host_below_paths() {
     }));
     let run = cpgen(&["show", "endpoints", "-f", "-"], &values.to_string());
     assert!(run.text.contains("http://a.example.com/ui"), "{}", run.text);
-    assert!(!run.messages.contains("shared-address") && !run.messages.contains("ingress-path"), "{}", run.messages);
+    assert!(!run.messages.contains("shared-address") && !run.messages.contains("unserved-path"), "{}", run.messages);
     let objects = Objects::of(&values);
     assert_eq!(
         Instance::of(&objects, "controlCenter", None).property("confluent.controlcenter.ui.basepath"),

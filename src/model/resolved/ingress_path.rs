@@ -47,6 +47,6 @@ pub fn check(context: &Context, section: &[&str], ingress: &HttpIngress, finding
         let fix = format!(
             "give it a `host` of its own, or add your controller's annotation, such as `{NGINX_TARGET}: {CAPTURED_REST}`"
         );
-        context.warning(findings, "ingress-path", &place, sentence, fix);
+        context.warning(findings, "unserved-path", &place, sentence, fix);
     }
 }
