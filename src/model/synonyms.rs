@@ -62,6 +62,8 @@ pub const SYNONYMS: &[(&str, &str)] = &[
     ("startupProbe", "probes.startup"),
     ("storageClass", "storage"),
     ("storageClassName", "storage"),
+    ("storageClass", "class"),
+    ("storageClassName", "class"),
     ("tolerations", "placement.tolerations"),
     ("topologySpreadConstraints", "placement.zones"),
     ("volumeClaimTemplates", "storage"),
