@@ -173,7 +173,8 @@ zookeeper:
   # Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to 75 %
   # of the memory limit, depending on the component.
   heap: null
-  # Additional Java options: `[-Dname=value]`.
+  # Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for
+  # a variable of `env`.
   jvmOptions: []
   # Properties of the component's configuration file. cpgen copies them unchanged.
   config: {}
@@ -441,7 +442,8 @@ kraft:
   # Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to 75 %
   # of the memory limit, depending on the component.
   heap: null
-  # Additional Java options: `[-Dname=value]`.
+  # Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for
+  # a variable of `env`.
   jvmOptions: []
   # Properties of the component's configuration file. cpgen copies them unchanged.
   config: {}
@@ -777,7 +779,8 @@ kafka:
   # Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to 75 %
   # of the memory limit, depending on the component.
   heap: null
-  # Additional Java options: `[-Dname=value]`.
+  # Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for
+  # a variable of `env`.
   jvmOptions: []
   # Properties of the component's configuration file. cpgen copies them unchanged.
   config: {}
@@ -970,7 +973,8 @@ schemaRegistry:
   # Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to 75 %
   # of the memory limit, depending on the component.
   heap: null
-  # Additional Java options: `[-Dname=value]`.
+  # Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for
+  # a variable of `env`.
   jvmOptions: []
   # Properties of the component's configuration file. cpgen copies them unchanged.
   config: {}
@@ -1174,7 +1178,8 @@ connect:
   # Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to 75 %
   # of the memory limit, depending on the component.
   heap: null
-  # Additional Java options: `[-Dname=value]`.
+  # Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for
+  # a variable of `env`.
   jvmOptions: []
   # Properties of the component's configuration file. cpgen copies them unchanged.
   config: {}
@@ -1370,7 +1375,8 @@ restProxy:
   # Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to 75 %
   # of the memory limit, depending on the component.
   heap: null
-  # Additional Java options: `[-Dname=value]`.
+  # Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for
+  # a variable of `env`.
   jvmOptions: []
   # Properties of the component's configuration file. cpgen copies them unchanged.
   config: {}
@@ -1613,7 +1619,8 @@ ksql:
   # Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to 75 %
   # of the memory limit, depending on the component.
   heap: null
-  # Additional Java options: `[-Dname=value]`.
+  # Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for
+  # a variable of `env`.
   jvmOptions: []
   # Properties of the component's configuration file. cpgen copies them unchanged.
   config: {}
@@ -1893,7 +1900,8 @@ controlCenter:
   # Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to 75 %
   # of the memory limit, depending on the component.
   heap: null
-  # Additional Java options: `[-Dname=value]`.
+  # Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for
+  # a variable of `env`.
   jvmOptions: []
   # Properties of the component's configuration file. cpgen copies them unchanged.
   config: {}
@@ -2154,7 +2162,8 @@ provisioning:
   # Java heap, such as `6Gi` (`6g` in Java). It must be smaller than the memory limit. Unset: at most 50 to 75 %
   # of the memory limit, depending on the component.
   heap: null
-  # Additional Java options: `[-Dname=value]`.
+  # Additional Java options: `[-Dname=value]`. Tools under `kubectl exec` do not get them. `$(NAME)` stands for
+  # a variable of `env`.
   jvmOptions: []
   # Properties of the component's configuration file. cpgen copies them unchanged.
   config: {}

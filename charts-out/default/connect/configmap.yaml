@@ -49,6 +49,12 @@ data:
     . /etc/cpgen/config/functions.sh
 
     configure connect-distributed.properties
+    # Connect puts these into the JAAS lines of mirrors as they are.
+    for file in /etc/cpgen/mirror-passwords/*/{,.[!.]}*; do
+      [ -f "$file" ] || continue
+      quoted=/tmp/mirror-passwords/${file#*/mirror-passwords/}
+      (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$(<"$file")" >"$quoted")
+    done
     await_brokers
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
@@ -63,4 +69,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "63a9a02852dfa76cff266c6474148b29"
+  checksum: "8f4ab22f1a2d3149376a82a71f073874"

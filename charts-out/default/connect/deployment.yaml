@@ -38,7 +38,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "63a9a02852dfa76cff266c6474148b29"
+        cpgen.dev/config-checksum: "8f4ab22f1a2d3149376a82a71f073874"
     spec:
       serviceAccountName: cp-connect
       automountServiceAccountToken: false

@@ -103,4 +103,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "0ea442a8be97ed85be7b79feec8a4051"
+  checksum: "4f7625e0ffc17cd2ac3fc86c2498a205"

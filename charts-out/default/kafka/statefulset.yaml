@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "0ea442a8be97ed85be7b79feec8a4051"
+        cpgen.dev/config-checksum: "4f7625e0ffc17cd2ac3fc86c2498a205"
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false

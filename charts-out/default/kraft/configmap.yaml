@@ -140,4 +140,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "2deafdc0a631d7d57cd00f100cae580b"
+  checksum: da0c800c3000c7e31f3c14fa2e7a3008

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "2deafdc0a631d7d57cd00f100cae580b"
+        cpgen.dev/config-checksum: da0c800c3000c7e31f3c14fa2e7a3008
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

@@ -68,4 +68,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: c93ba0d1a39908a71ee4cacf7503509b
+  checksum: "25782768180b64d95aab64077b5936e7"

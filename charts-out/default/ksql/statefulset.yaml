@@ -44,7 +44,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: c93ba0d1a39908a71ee4cacf7503509b
+        cpgen.dev/config-checksum: "25782768180b64d95aab64077b5936e7"
     spec:
       serviceAccountName: cp-ksql
       automountServiceAccountToken: false

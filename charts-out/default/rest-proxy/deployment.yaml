@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9dd4dc2b2b0fb3cd7a79bce16d1d3b6f"
+        cpgen.dev/config-checksum: "861e01d9cc3501476e342e2a6c4af6f6"
     spec:
       serviceAccountName: cp-rest-proxy
       automountServiceAccountToken: false

@@ -46,4 +46,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "39523f63a7af69855ba4afe84347d6bc"
+  checksum: "31b8b082cf243110b3237f6713eb5ad9"

@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "39523f63a7af69855ba4afe84347d6bc"
+        cpgen.dev/config-checksum: "31b8b082cf243110b3237f6713eb5ad9"
     spec:
       serviceAccountName: cp-schema-registry
       automountServiceAccountToken: false

@@ -40,7 +40,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: control-center
-        cpgen.dev/config-checksum: "400e41f115dffc151e4d2f7fa9e420f8"
+        cpgen.dev/config-checksum: d86441a154c34703b49866a4cf806a85
     spec:
       serviceAccountName: orders-control-center
       automountServiceAccountToken: false

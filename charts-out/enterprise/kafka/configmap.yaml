@@ -124,4 +124,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: b727d761ef214cde3a437ad007e89df8
+  checksum: f6e52f2249d945a81654f252a239b2aa

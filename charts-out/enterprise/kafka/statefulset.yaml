@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b727d761ef214cde3a437ad007e89df8
+        cpgen.dev/config-checksum: f6e52f2249d945a81654f252a239b2aa
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -165,4 +165,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "52e9c7a27af4685cc0a2f67a4973632b"
+  checksum: "0aa7b4395aafa2f4fd827b49c8cba252"

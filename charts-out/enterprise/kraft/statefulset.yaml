@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "52e9c7a27af4685cc0a2f67a4973632b"
+        cpgen.dev/config-checksum: "0aa7b4395aafa2f4fd827b49c8cba252"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

@@ -69,4 +69,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "2212fe148484cd55ac1c84b5ff00b6b7"
+  checksum: d50ca70f2347a7ead99a55183191f09d

@@ -45,7 +45,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "2212fe148484cd55ac1c84b5ff00b6b7"
+        cpgen.dev/config-checksum: d50ca70f2347a7ead99a55183191f09d
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false

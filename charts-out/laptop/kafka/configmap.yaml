@@ -103,4 +103,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "5ed689d438fef90359f9305250261fa2"
+  checksum: "40df5c7945439ca6e739bc8edc4f319f"

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "5ed689d438fef90359f9305250261fa2"
+        cpgen.dev/config-checksum: "40df5c7945439ca6e739bc8edc4f319f"
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false

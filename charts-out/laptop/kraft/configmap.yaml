@@ -144,4 +144,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "3cae337497bab22195c7b0dd2c06219d"
+  checksum: f9cf3778f37b5d27e1cc8e329107fa43

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3cae337497bab22195c7b0dd2c06219d"
+        cpgen.dev/config-checksum: f9cf3778f37b5d27e1cc8e329107fa43
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

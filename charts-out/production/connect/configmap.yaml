@@ -50,6 +50,12 @@ data:
     . /etc/cpgen/config/functions.sh
 
     configure connect-distributed.properties
+    # Connect puts these into the JAAS lines of mirrors as they are.
+    for file in /etc/cpgen/mirror-passwords/*/{,.[!.]}*; do
+      [ -f "$file" ] || continue
+      quoted=/tmp/mirror-passwords/${file#*/mirror-passwords/}
+      (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$(<"$file")" >"$quoted")
+    done
     await_brokers
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
@@ -64,4 +70,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "3be7e415a15b3204e05a127615b2a815"
+  checksum: "4f45c88c1406a3f8305a1a49801f55ae"

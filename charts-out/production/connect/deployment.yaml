@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3be7e415a15b3204e05a127615b2a815"
+        cpgen.dev/config-checksum: "4f45c88c1406a3f8305a1a49801f55ae"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

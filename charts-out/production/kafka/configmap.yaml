@@ -104,4 +104,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "8f16fae88cda52f8739ac14ade4e4f1f"
+  checksum: bf5a2b611fd3646c2e2107cbdf13516b

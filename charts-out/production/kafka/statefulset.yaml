@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "8f16fae88cda52f8739ac14ade4e4f1f"
+        cpgen.dev/config-checksum: bf5a2b611fd3646c2e2107cbdf13516b
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -145,4 +145,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "3c61877c5a011e7ca64e25c63afe076c"
+  checksum: "64396670cc22a61f50e6b234d0e307e5"

@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3c61877c5a011e7ca64e25c63afe076c"
+        cpgen.dev/config-checksum: "64396670cc22a61f50e6b234d0e307e5"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

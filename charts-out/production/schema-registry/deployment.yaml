@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "6f1ea5178a81dfc56b6347fe11b0194c"
+        cpgen.dev/config-checksum: "3e3e79750a93cade1dbc9a6a9167d662"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false

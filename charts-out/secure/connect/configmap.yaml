@@ -70,6 +70,12 @@ data:
     . /etc/cpgen/config/functions.sh
 
     configure connect-distributed.properties
+    # Connect puts these into the JAAS lines of mirrors as they are.
+    for file in /etc/cpgen/mirror-passwords/*/{,.[!.]}*; do
+      [ -f "$file" ] || continue
+      quoted=/tmp/mirror-passwords/${file#*/mirror-passwords/}
+      (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$(<"$file")" >"$quoted")
+    done
     await_brokers
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
@@ -84,4 +90,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: b183e067475f25ed36e562c1c12b1999
+  checksum: fc110b949bcdea83267ec85eb0ece867

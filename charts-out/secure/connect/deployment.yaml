@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b183e067475f25ed36e562c1c12b1999
+        cpgen.dev/config-checksum: fc110b949bcdea83267ec85eb0ece867
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

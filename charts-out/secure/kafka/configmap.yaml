@@ -176,4 +176,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "9e5ac6df6bae727c285a82d1f01757e2"
+  checksum: "7cec4b455e68bc782b0f4ee30cb54653"

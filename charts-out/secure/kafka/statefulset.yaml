@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9e5ac6df6bae727c285a82d1f01757e2"
+        cpgen.dev/config-checksum: "7cec4b455e68bc782b0f4ee30cb54653"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -205,4 +205,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "3f3c6d4e7eb23893ce730dd2f6edc84b"
+  checksum: "190b142def43bcbafe42a1856f73c241"

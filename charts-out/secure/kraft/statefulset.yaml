@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3f3c6d4e7eb23893ce730dd2f6edc84b"
+        cpgen.dev/config-checksum: "190b142def43bcbafe42a1856f73c241"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

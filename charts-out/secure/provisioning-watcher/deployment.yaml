@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "9d228bd813323b4cac9a4e445960f63f"
+        cpgen.dev/config-checksum: "3b72cf9bfebbf2041441b5e12509887a"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

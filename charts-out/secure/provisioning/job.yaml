@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-0ebf621f73
+  name: orders-provisioning-f05e10cce3
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: e8410641cd749f45660dd796804d39f6
+        cpgen.dev/config-checksum: "537bacae2cfffa8f120c9b307d65d521"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

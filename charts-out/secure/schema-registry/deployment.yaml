@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9750aa2457c82bb93e5cec60e2e6925f"
+        cpgen.dev/config-checksum: "402f3072584539e5e2b27a40bc378b7b"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false

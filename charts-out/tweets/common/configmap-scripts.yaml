@@ -189,8 +189,24 @@ data:
       printf '%s\n' '-----BEGIN PRIVATE KEY-----' "$(printf %b "${key// /\\x}" | base64 -w 64)" '-----END PRIVATE KEY-----'
     }
 
-    # secret_properties: prints a property for each mounted key of a Secret. The file is SECRET/KEY/PROPERTY. A property that
-    # ends in `.location` wants the file itself, others what is in it.
+    # jaas_text TEXT: prints TEXT as it must stand between the quotes of a JAAS option. A config provider would replace ${...}.
+    jaas_text() {
+      local text=$1 slash=\\ special
+      for special in "$slash" '"' '{'; do text=${text//"$special"/"$slash$special"}; done
+      text=${text//$'\n'/"${slash}n"}
+      printf %s "${text//$'\r'/"${slash}r"}"
+    }
+
+    # jaas_start PROPERTY FILE: prints the line of this property without its final semicolon.
+    jaas_start() {
+      local line
+      while IFS= read -r line; do
+        [[ $line != "$1"=* ]] || printf %s "${line%;} "
+      done <"$2"
+    }
+
+    # secret_properties FILE: prints a property for each mounted key of a Secret. The file is SECRET/KEY/PROPERTY. A property that
+    # ends in `.location` wants the file itself, others what is in it. `sasl.jaas.password` completes the JAAS line in FILE.
     secret_properties() {
       local file text key
       for key in ${CPGEN_SECRET_KEYS:-}; do
@@ -202,7 +218,13 @@ data:
         [[ $file == *.location ]] || text=$(tr '\0' '\377' <"$file") # a NUL would get lost; 377 is in no UTF-8 text
         [[ $file != *.truststore.location ]] || text=$(trust_store "$file")
         [[ $file != *ssl.keystore.key ]] || text=$(pkcs8 "$text")
-        printf '%s=' "${file##*/}"
+        if [[ $file == *sasl.jaas.password ]]; then
+          key=${file##*/}
+          jaas_start "${key%password}config" "${1:-/dev/null}"
+          text="password=\"$(jaas_text "$text")\";"
+        else
+          printf '%s=' "${file##*/}"
+        fi
         if ! escaped "$text"; then
           file=${file#/etc/cpgen/secrets/}
           key=${file#*/}
@@ -223,7 +245,7 @@ data:
         {
           cat "$config/$name" "$@"
           [ -f "$config/pod.properties" ] && pod_properties "${pod_file:-$config/pod.properties}"
-          secret_properties
+          secret_properties "$config/$name"
         } >"/tmp/$name"
         [ -z "${CPGEN_KEY_STORES:-}" ] ||
           "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx32m -cp /etc/cpgen/tls-agent/cpgen.jar dev.cpgen.tls.KeyStores "/tmp/$name"
@@ -247,13 +269,13 @@ data:
       return 1
     }
 
-    # attach PREFIX: sets heap, logging, users and agents of the server in PREFIX_HEAP_OPTS, PREFIX_LOG4J_OPTS and
+    # attach PREFIX: sets heap, options, logging, users and agents of the server in PREFIX_HEAP_OPTS, PREFIX_LOG4J_OPTS and
     # PREFIX_OPTS. They are no variables of the pod, because tools that run beside the server would take them too: they would
     # print its log, need as much memory, and clash on the ports of the agents.
     attach() {
       set -- "${1%_OPTS}" # start scripts of users may name the variable instead of its prefix
       local heap=$1_HEAP_OPTS log=$1_LOG4J_OPTS name=$1_OPTS base=/usr/share/java jar
-      local options=${!name:-} logging=-Dlog4j2.configurationFile=$config/log4j2.properties
+      local options=${!name:-}${CPGEN_JVM_OPTS:+ $CPGEN_JVM_OPTS} logging=-Dlog4j2.configurationFile=$config/log4j2.properties
       [ -e "$config/log4j2.properties" ] || logging=-Dlog4j.configuration=file:$config/log4j.properties
       export "$heap=${!heap:-${CPGEN_HEAP_OPTS:-}}" "$log=${!log:-$logging}"
       [ ! -e "$config/jaas.conf" ] || options+=" -Djava.security.auth.login.config=$config/jaas.conf"
@@ -360,6 +382,8 @@ data:
       fi
       check_disks
       check_providers
+      # kafka-storage loads the config providers of the server, which may need its options.
+      [ -z "${CPGEN_JVM_OPTS:-}" ] || export KAFKA_OPTS="${KAFKA_OPTS:-} $CPGEN_JVM_OPTS" CPGEN_JVM_OPTS=
     }
 
     # check_disks: ends the script if Kafka would format a log directory beside the data of a node, or where data must be.

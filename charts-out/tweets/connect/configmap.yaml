@@ -52,6 +52,12 @@ data:
     . /etc/cpgen/config/functions.sh
 
     configure connect-distributed.properties
+    # Connect puts these into the JAAS lines of mirrors as they are.
+    for file in /etc/cpgen/mirror-passwords/*/{,.[!.]}*; do
+      [ -f "$file" ] || continue
+      quoted=/tmp/mirror-passwords/${file#*/mirror-passwords/}
+      (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$(<"$file")" >"$quoted")
+    done
     await_brokers
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
@@ -66,4 +72,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: e6a6dedc1e5b78cd8d44de07f529d9b3
+  checksum: "8d421b75d62c234b431c498026b5cca2"

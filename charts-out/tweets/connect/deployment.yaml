@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: e6a6dedc1e5b78cd8d44de07f529d9b3
+        cpgen.dev/config-checksum: "8d421b75d62c234b431c498026b5cca2"
     spec:
       serviceAccountName: tweets-connect
       automountServiceAccountToken: false

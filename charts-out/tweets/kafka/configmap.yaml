@@ -104,4 +104,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: ce7f5fc44fc5ca731a77db493ca05fcc
+  checksum: b5a27ab12b0691d9b264f54c68323a31

@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ce7f5fc44fc5ca731a77db493ca05fcc
+        cpgen.dev/config-checksum: b5a27ab12b0691d9b264f54c68323a31
     spec:
       serviceAccountName: tweets-kafka
       automountServiceAccountToken: false

@@ -141,4 +141,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "2f399079195a1951cbe774bb49bb9059"
+  checksum: "279f4f107f6061727cc92184b7e0419c"

@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "2f399079195a1951cbe774bb49bb9059"
+        cpgen.dev/config-checksum: "279f4f107f6061727cc92184b7e0419c"
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false

@@ -66,4 +66,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "9caa76af62b9c8877923e9a59fe89707"
+  checksum: "7bafe7f88c77051b7ec3d008d7d1188e"

@@ -45,7 +45,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9caa76af62b9c8877923e9a59fe89707"
+        cpgen.dev/config-checksum: "7bafe7f88c77051b7ec3d008d7d1188e"
     spec:
       serviceAccountName: tweets-ksql
       automountServiceAccountToken: false

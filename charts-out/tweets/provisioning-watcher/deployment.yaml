@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: a34690e39c2bf668cb4e0f975d5bc4be
+        cpgen.dev/config-checksum: "366b5335fd92fa0a1b553a1cdc00f19b"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-893f3fda9f
+  name: tweets-provisioning-a2bdaa97f0
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "5999b008a8078721b0693de46a5f5cb5"
+        cpgen.dev/config-checksum: b476f97579bd5a5760932b400ea82bd9
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -47,6 +47,12 @@ data:
     . /etc/cpgen/config/functions.sh
 
     configure connect-distributed.properties
+    # Connect puts these into the JAAS lines of mirrors as they are.
+    for file in /etc/cpgen/mirror-passwords/*/{,.[!.]}*; do
+      [ -f "$file" ] || continue
+      quoted=/tmp/mirror-passwords/${file#*/mirror-passwords/}
+      (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$(<"$file")" >"$quoted")
+    done
     await_brokers
     export EXTRA_ARGS='-name connectDistributed'
     # The volume of Confluent's images for JDBC drivers and the like.
@@ -61,4 +67,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: efb76a455e6227da79c250b4e91a4a67
+  checksum: ab534c8169673befb93b4dfbcfa3f165

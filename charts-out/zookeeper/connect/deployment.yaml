@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: efb76a455e6227da79c250b4e91a4a67
+        cpgen.dev/config-checksum: ab534c8169673befb93b4dfbcfa3f165
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

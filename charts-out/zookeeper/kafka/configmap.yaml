@@ -98,4 +98,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: daba2956c7805208bb6c4780aca9bcd8
+  checksum: e431c514638a386abbdc35c9908819d6

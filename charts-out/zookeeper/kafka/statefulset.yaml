@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: daba2956c7805208bb6c4780aca9bcd8
+        cpgen.dev/config-checksum: e431c514638a386abbdc35c9908819d6
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

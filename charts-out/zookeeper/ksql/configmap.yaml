@@ -66,4 +66,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: fcab24d425bea45d9679a0517e3ae522
+  checksum: d2429bf33a0953e1f523c348025c0f23

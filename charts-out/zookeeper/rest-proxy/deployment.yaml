@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "1d45b2279b7e43dda3a4eb2dfa7abb6c"
+        cpgen.dev/config-checksum: ab0a101c2e43f3b8592253740607e94b
     spec:
       serviceAccountName: orders-rest-proxy
       automountServiceAccountToken: false

@@ -45,4 +45,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "46d5163e022cd799830e8acb19c34bdc"
+  checksum: a1f1896417965fabba9483d380c5bad8

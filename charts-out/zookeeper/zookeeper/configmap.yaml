@@ -80,4 +80,4 @@ data:
   fallback.sh: |
     # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
-  checksum: "55ffde21788b93d7554feaf224d4896e"
+  checksum: "395d88e431fcb5cd09c799b6dc3aefa5"

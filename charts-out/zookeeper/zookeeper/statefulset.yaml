@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: zookeeper
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "55ffde21788b93d7554feaf224d4896e"
+        cpgen.dev/config-checksum: "395d88e431fcb5cd09c799b6dc3aefa5"
     spec:
       serviceAccountName: orders-zookeeper
       automountServiceAccountToken: false
