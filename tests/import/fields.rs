@@ -29,13 +29,13 @@ fn options_of_all_variables_reach_java_in_its_order() {
          cp-schema-registry:\n  schemaRegistryOpts: -Db=2\n  customEnv: { KAFKA_OPTS: -Db=1 }\n",
     );
     let objects = rendered(&folder);
-    let options = variable(object(&objects, "StatefulSet", "rel-cp-kafka"), "KAFKA_OPTS");
+    let options = variable(object(&objects, "StatefulSet", "rel-cp-kafka"), "CPGEN_JVM_OPTS");
     let all = "-Da=1 -XX:MaxMetaspaceFreeRatio=80 -Da=2 -XX:+UseParallelGC -Da=3 --add-opens \
                java.base/java.lang=ALL-UNNAMED";
     assert!(options.ends_with(all), "{options}");
     // The default of the image has another garbage collector, with which Java would not start.
     assert_eq!(variable(object(&objects, "StatefulSet", "rel-cp-kafka"), "KAFKA_JVM_PERFORMANCE_OPTS"), "-server");
-    let options = variable(object(&objects, "Deployment", "rel-cp-schema-registry"), "SCHEMA_REGISTRY_OPTS");
+    let options = variable(object(&objects, "Deployment", "rel-cp-schema-registry"), "CPGEN_JVM_OPTS");
     assert!(options.ends_with("-Db=1 -Db=2"), "{options}");
 }
 

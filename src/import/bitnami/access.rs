@@ -4,8 +4,9 @@ use crate::import::engine::{Hit, Writer, helm, row};
 use crate::import::platform::expose::Limits;
 use crate::import::platform::{Conversion, Row, To, expose};
 
-const ADDRESSES: To =
-    To::Open("these addresses belong to the old Services; give the new brokers DNS names in `expose`");
+const ADDRESSES: To = To::Open(
+    "these addresses belong to the old Services; give the new brokers DNS names in `expose`, or IPs in kafka.brokers",
+);
 const RANGES: &str = "loadBalancerSourceRanges";
 const CLASS: &str = "loadBalancerClass";
 

@@ -62,7 +62,7 @@ pub(super) fn check(draft: &mut Draft, backup: &Backup, origin: &str, are_copied
     }
 
     for (id, broker) in values.kafka.brokers.iter().filter(|_| namespace != origin) {
-        if broker.advertise.values().any(|address| !address.host.is_empty()) {
+        if broker.advertise.values().any(|address| !address.host.is_empty() || address.load_balancer_ip.is_some()) {
             let sentence =
                 "if the original advertises this host too, clients and replicas of the restored platform go there";
             let subject = format!("kafka.brokers.{id}.advertise");
