@@ -20,7 +20,7 @@ fi
 
 # Clients without a CA of their own would inherit this store. They keep Java's default CAs.
 while read -r prefix; do
-  if [[ ${KSQL_OPTS:-} =~ -Djavax\.net\.ssl\.trustStore=([^[:space:]]+) ]]; then
+  if [[ "${CPGEN_JVM_OPTS:-} ${KSQL_OPTS:-}" =~ -Djavax\.net\.ssl\.trustStore=([^[:space:]]+) ]]; then
     default=${BASH_REMATCH[1]}
   else
     java=$(readlink -f "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java")")

@@ -124,6 +124,9 @@ fn of_cpgen(objects: &[Value], workload: &Value) -> Settings {
         let name = variable["name"].as_str().unwrap().replace("CPGEN_HEAP", &format!("{java}_HEAP"));
         if !name.starts_with("CPGEN_") {
             settings.insert(format!("${name}"), variable["value"].as_str().unwrap_or("<from>").to_string());
+        } else if name == "CPGEN_JVM_OPTS" {
+            *settings.get_mut(&format!("${java}_OPTS")).unwrap() +=
+                &format!(" {}", variable["value"].as_str().unwrap());
         }
     }
     for mount in main["volumeMounts"].as_array().unwrap() {

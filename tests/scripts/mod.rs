@@ -505,7 +505,7 @@ fn ksqldb_gets_a_trust_store_with_the_empty_password() {
     for (options, default) in
         [("", root.join("lib/security/cacerts")), ("-Djavax.net.ssl.trustStore=/own", "/own".into())]
     {
-        let found = entries(&pod.say("bash ksql/truststore.sh", &[("KSQL_OPTS", options)]));
+        let found = entries(&pod.say("bash ksql/truststore.sh", &[("CPGEN_JVM_OPTS", options)]));
         assert_eq!(fs::read(&found[0].1).unwrap(), WITHOUT);
         assert_eq!(found[1], ("ksql.streams.ssl.truststore.location".into(), default.display().to_string()));
     }
