@@ -165,9 +165,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::Create(objects) => self.session.writer().create(&Vec::from_iter(objects))?,
             Step::Recreate(set) => self.recreate(set)?,
             Step::Apply(objects) => self.apply(objects, mode, Gate::Restarts)?,
-            Step::Hold(patches) => {
-                patches.iter().try_for_each(|(set, patch)| self.session.writer().merge(set, patch))?
-            }
+            Step::Hold(patches) => patches.iter().try_for_each(|(set, patch)| self.hold(set, patch))?,
             Step::Roll { targets, job } => Rolling::new(waiter, self.approval, &decision.checks, targets)
                 .run(&mut RollGates { executor: self, job: job.as_deref(), decision, waiter })?,
             Step::Release(sets) => {
@@ -208,6 +206,17 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             }
             self.expected.replace(cluster.kubectl.apply_and_read(&cluster.namespace, &pending, mode)?);
             Ok(())
+        })
+    }
+
+    /// Before it repeats the patch, it sees that the roll can still begin.
+    fn hold(&mut self, set: &ObjectRef, patch: &Value) -> Result<()> {
+        let session @ Session { cluster, .. } = self.session;
+        session.patience().repeat(|attempt| {
+            if attempt == Attempt::Repeated {
+                self.pass(Gate::Restarts)?;
+            }
+            Ok(cluster.kubectl.patch(&cluster.namespace, set, &Patch::Merge(patch.clone()))?)
         })
     }
 
