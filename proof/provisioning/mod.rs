@@ -5,6 +5,7 @@ mod company;
 mod debezium;
 mod histories;
 mod lifecycle;
+mod logins;
 mod measured;
 mod moves;
 mod oauth;
@@ -29,6 +30,7 @@ use company::a_tenfold_company_fits_into_its_pods;
 use debezium::debezium_streams_rows_of_postgresql;
 use histories::random_histories_end_in_the_last_values;
 use lifecycle::the_second_day_does_no_harm;
+use logins::the_password_of_a_login_can_have_any_character;
 use measured::thousands_of_consumer_groups_fit_into_the_heap;
 use moves::{a_failed_disk_is_drained_or_refused, no_job_waits_for_a_disk_that_fails};
 use oauth::printed_clients_log_in_and_bad_tokens_do_not;
@@ -43,6 +45,7 @@ trials![
     moves_of_a_drain_stall_no_write,
     no_job_waits_for_a_disk_that_fails;
     long:
+    the_password_of_a_login_can_have_any_character,
     the_second_day_does_no_harm,
     connectors_and_clients_are_looked_after,
     random_histories_end_in_the_last_values,

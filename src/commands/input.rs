@@ -46,7 +46,7 @@ fn sets_nothing(file: &Path) -> bool {
     }
     let is_blank =
         |line: &str| matches!(line.split('#').next().unwrap_or_default().trim(), "" | "---" | "..." | "null");
-    bytes(file).is_ok_and(|bytes| Decoded::new(bytes).text.lines().all(is_blank))
+    bytes(file).is_ok_and(|bytes| Decoded::new(bytes).text.split(['\n', '\r']).all(is_blank))
 }
 
 /// Like [`find`], with the defaults if there is no values file. Warns if no flag sets a value either.

@@ -58,7 +58,7 @@ fn named<'a>(run: &'a Run, own: &str) -> BTreeSet<&'a str> {
 
 /// Rules whose help describes the correction, and cannot quote it.
 const DESCRIBED: &str = "autoscaling-range bad-key bad-merge circular-reference cluster-name empty-platform interactive-queries \
-    json-syntax large-entry listener-name lost-pvc mirror-pattern nested-clusters no-values node-port-range not-a-map not-in-place \
+    json-syntax large-entry listener-name lost-pvc mirror-pattern nested-clusters node-port-range not-a-map not-in-place \
     nothing-to-import oauth-listener other-chart out-of-range own-variable same-directory second-document set-syntax subject-name \
     syntax template too-deep too-many-values topic-name unchecked-schema ungated-pools unknown-alias unused-quota";
 

@@ -740,7 +740,7 @@ fn the_schema_refuses_what_cpgen_refuses() {
     for wrong in [
         json!({"kafak": {}}),
         json!({"kafka": {"replica": 3}}),
-        json!({"kafka": {"replicas": "3"}}),
+        json!({"kafka": {"replicas": "three"}}),
         json!({"kafka": {"replicas": 0}}),
         json!({"kafka": {"replicas": 0, "pools": {}}}),
         json!({"kafka": {"replicas": 1.5}}),

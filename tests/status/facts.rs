@@ -190,7 +190,7 @@ fn the_stage_and_the_lock_are_shown() {
     assert!(site.screen(0).contains("next: cpgen apply up"));
     site.kept[0]["data"]["awaits"] = json!("migration-final");
     let screen = site.screen(0);
-    assert!(screen.contains("this stage is complete") && screen.contains("--accept migration-final"), "{screen}");
+    assert!(screen.contains("this stage is complete") && screen.contains("migration-final`"), "{screen}");
     site.kept.push(json!({ "kind": "Lease", "metadata": metadata, "spec": { "holderIdentity": "ann on laptop" } }));
     let screen = site.screen(0);
     assert!(

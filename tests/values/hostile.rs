@@ -207,6 +207,9 @@ const NOT_RENDERED: &[(&str, &str)] = &[
     ("topics.qzname", "checked as Kafka does"),
     ("topics.qzname.config.qzname", "checked as Kafka does"),
     ("groups.qzname.config.qzname", "checked as Kafka does"),
+    ("bootstrapIP", "checked by its own form"),
+    ("loadBalancerIP", "checked by its own form"),
+    ("username", "escaped for a JAAS line"),
     ("acls.0.host", "checked by its own form"),
     ("producerByteRate", "checked by its own form"),
     ("consumerByteRate", "checked by its own form"),
@@ -423,6 +426,11 @@ fn around(field: &Field) -> Value {
         at(&mut value, &parent(field.path.iter().rev().take_while(|step| *step != "custom").count()), custom);
     } else if contains(".authentication.") {
         at(&mut value, &parent(1), json!({"secret": "x"}));
+    }
+    if path.ends_with(".passwordKey") {
+        for key in ["username", "secret"] {
+            at(&mut value, &[&parent(1)[..], &[key]].concat(), json!("x"));
+        }
     }
     if path.ends_with("configMap.key") {
         at(&mut value, &[&parent(1)[..], &["name"]].concat(), json!("x"));

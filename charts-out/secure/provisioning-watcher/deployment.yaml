@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "3b72cf9bfebbf2041441b5e12509887a"
+        cpgen.dev/config-checksum: f6fadba0834bd170423dd09cb9fab61a
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "366b5335fd92fa0a1b553a1cdc00f19b"
+        cpgen.dev/config-checksum: "6f079a9e2492c5630181cb523d4bd022"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-a2bdaa97f0
+  name: tweets-provisioning-6c96b89d8e
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: b476f97579bd5a5760932b400ea82bd9
+        cpgen.dev/config-checksum: "8e28fb63d5e22befdbb89ca6ed048b73"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -112,7 +112,7 @@ pub fn env_from_field(name: &str, path: &str) -> Value {
 
 /// Returns the environment variables that every start script and its Java virtual machine read.
 pub fn java_env(java: Java, workload: &Workload, is_server: bool) -> Vec<Value> {
-    let words = workload.jvm_options.iter().flat_map(|option| option.0.split_whitespace());
+    let words = workload.jvm_options.iter().flat_map(|option| option.0.split(' '));
     // Tools beside a server would clash on its ports, but they need the same token URLs.
     let (for_server, mut options): (Vec<&str>, Vec<&str>) =
         words.partition(|word| is_server && !word.starts_with(ALLOWED_URLS));
