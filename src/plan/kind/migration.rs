@@ -42,10 +42,12 @@ pub(in crate::plan) fn stages(draft: &mut Draft) -> Result<(), Findings> {
         }
         if start.kafka_version() == target.version(&target.values.kraft.version) {
             next.take(&["kraft", "image"], &target.side);
-        } else {
+            images::pin(&["kraft"], &target, &mut next);
+        } else if images::repository(&start, &["kafka"]) == images::repository(&target, &["kafka"]) {
+            // Otherwise they come from the old registry, as the brokers do until their upgrade.
             next.take(&["kraft", "image", "repository"], &target.side);
+            images::pin(&["kraft"], &target, &mut next);
         }
-        images::pin(&["kraft"], &target, &mut next);
     }
     // A stage that the old values have begun may not be complete.
     for metadata in &ORDER[from.max(1)..=to] {

@@ -115,13 +115,15 @@ pub(in crate::plan) fn on_zookeeper(draft: &mut Draft) -> Result<(), Findings> {
         return Ok(());
     }
     let migrates = target.platform.metadata != Metadata::Zookeeper;
+    let can_migrate = migrates && start.kafka_version().has_kraft();
     let version = match target.kafka_version() {
-        _ if migrates && start.kafka_version().has_kraft() => start.kafka_version().clone(),
+        wanted if wanted.has_zookeeper() && changes_edition(&start, &target) => wanted.clone(),
+        _ if can_migrate => start.kafka_version().clone(),
         wanted if wanted.has_zookeeper() => wanted.clone(),
         _ => PlatformVersion(BRIDGE.to_owned()),
     };
     let upgrades = is_upgrade(start.kafka_version(), &version);
-    if upgrades {
+    if upgrades && !can_migrate {
         let of_servers = if migrates { &version } else { target.version(&target.values.zookeeper.version) };
         next.set(&["zookeeper", "version"], &*of_servers.0);
         if !migrates {
