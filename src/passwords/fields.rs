@@ -27,7 +27,8 @@ fn masked_change(Change { path, what }: &Change, outcome: &Outcome) -> What {
         .map(|side| field_name(&path.0, side.as_ref().map_or(&Value::Null, |object| &object.stored)));
     // Key stores and packed values cannot be searched.
     let is_binary = path.fields().eq(["binaryData"]);
-    let shown = |name: &str, value: &Value| if is_binary { REDACTED.into() } else { masked(name, value) };
+    let is_hidden = is_binary || matches!(path.0.last(), Some(Step::Key(key)) if key == "secret");
+    let shown = |name: &str, value: &Value| if is_hidden { REDACTED.into() } else { masked(name, value) };
     match what {
         _ if is_binary && new_name.ends_with(".jar") => what.clone(),
         What::Added(new) => What::Added(shown(new_name, new)),
@@ -100,18 +101,38 @@ pub(crate) fn masked(name: &str, value: &Value) -> Value {
 }
 
 fn masked_text(name: &str, text: &str) -> String {
-    // Values have `secret: NAME` for the name of a Secret.
-    let is_named = |(name, value): (&str, &str)| {
-        name.trim() != "secret" && looks_secret(name.trim(), "x") && looks_secret(name.trim(), value)
-    };
-    if is_named((name, text)) {
-        REDACTED.to_owned()
-    } else if first_secret(text).is_some() || text.lines().filter_map(|line| line.split_once('=')).any(is_named) {
+    if is_named_secret(name.trim_end_matches(".txt"), text) {
+        return REDACTED.to_owned();
+    }
+    let is_one_line = !text.contains('\n');
+    if is_one_line && let Ok(json @ Value::Object(_)) = text.parse() {
+        let shown = masked(name, &json);
+        return if shown == json { text.to_owned() } else { shown.to_string() };
+    }
+    if first_secret(text).is_some() || text.lines().any(|line| before_secret(line).is_some()) {
         // A password in a file can contain spaces, and go on in the next line.
-        Scrubber::default().log(text)
-    } else if name != "secret" && !text.contains('\n') && looks_secret(name, text) {
+        let scrubbed = Scrubber::default().log(text);
+        let shown = |line: &str| match before_secret(line) {
+            Some(start) if !line.contains(REDACTED) => format!("{start}{REDACTED}"),
+            _ => line.to_owned(),
+        };
+        Vec::from_iter(scrubbed.split('\n').map(shown)).join("\n")
+    } else if is_one_line && looks_secret("", text) {
         REDACTED.to_owned()
     } else {
         text.to_owned()
     }
+}
+
+/// Values have `secret: NAME` for the name of a Secret.
+fn is_named_secret(name: &str, value: &str) -> bool {
+    name != "secret" && looks_secret(name, "x") && looks_secret(name, value)
+}
+
+/// Returns the name and the separator, if a line of YAML or properties sets a secret.
+fn before_secret(line: &str) -> Option<&str> {
+    const SEPARATORS: [char; 4] = ['=', ':', ' ', '\t'];
+    let (name, rest) = line.trim_start().trim_start_matches("export ").split_once(SEPARATORS)?;
+    let value = rest.trim_start_matches(SEPARATORS);
+    is_named_secret(name, value).then(|| &line[..line.len() - value.len()])
 }

@@ -59,6 +59,16 @@ pub fn scrub(text: &str) -> String {
     String::from_utf8_lossy(&scrubbed).into_owned()
 }
 
+/// Returns the text with a star for each byte of a secret, so that positions in it stay valid.
+pub(crate) fn starred(text: &str) -> String {
+    let mut shown = text.to_owned();
+    for secret in secrets(text.as_bytes()) {
+        let whole = shown.floor_char_boundary(secret.start)..shown.ceil_char_boundary(secret.end);
+        shown.replace_range(whole.clone(), &"*".repeat(whole.len()));
+    }
+    shown
+}
+
 /// Scrubs the messages in an event, or in the status of an object.
 pub(crate) fn scrub_messages(value: &mut Value) {
     match value {

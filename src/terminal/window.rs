@@ -1,5 +1,7 @@
 use kube_verdict::source::{Place, push_visible};
 
+use crate::passwords::starred;
+
 /// The number of characters to show before the marked position, and from this position on.
 const BEFORE: usize = 50;
 const AFTER: usize = 60;
@@ -44,7 +46,7 @@ pub(super) fn window(place: &Place) -> Option<Window> {
         index += 1;
     }
     close(&mut window, index, column);
-    Some(window)
+    Some(Window { text: starred(&window.text), ..window })
 }
 
 /// Sets the start and end of the mark if the line ends before them.

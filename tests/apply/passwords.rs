@@ -113,3 +113,23 @@ fn no_report_shows_a_password() {
         report(&format!("lint new.out -o {format}"));
     }
 }
+
+#[test]
+fn the_files_of_other_programs_and_the_lines_of_findings_lose_their_passwords() {
+    let files = json!({
+        "secret": "MARKED", "password.txt": "admin: MARKED,admin", "a.json": r#"{"db":{"pass":"MARKED"}}"#,
+        "a.yaml": "pw: MARKED\npassword: |\n  MARKED\n", "a.conf": "Server { Module required\n  user_bob=\"MARKED\"; };\n",
+        "a.properties": "ssl.key.password MARKED\nssl.keystore.password : MARKED\ntoken=a\\\n  MARKED\n",
+    });
+    let map =
+        json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "a" }, "data": files }).to_string();
+    let folder = Lab::new(&[]).folder;
+    folder.write("old.json", &map);
+    folder.write("new.json", map.replace("MARKED", "MARKED-2"));
+    let said = folder.run(&["diff", "old.json", "new.json"]).stdout;
+    assert!(!said.contains("MARKED") && said.matches("~ data[").count() == 6, "{said}");
+
+    folder.write("values.yaml", "kafka: { replica: 3, env: { DB_PASSWORD: MARKED } }");
+    let said = folder.run(&["render"]).stderr;
+    assert!(said.contains("replica: 3") && !said.contains("MARKED"), "{said}");
+}

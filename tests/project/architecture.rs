@@ -16,7 +16,7 @@ type Table = &'static [(&'static str, &'static [&'static str])];
 const CPGEN: Table = &[
     ("reach", &[]),
     ("rules", &[]),
-    ("terminal", &[]),
+    ("terminal", &["passwords"]),
     ("values", &[]),
     ("monitoring", &[]),
     ("renamed", &["values"]),
