@@ -97,20 +97,24 @@ fn cut_off_the_job(cluster: &Cluster, platform: &Platform) -> Result<()> {
     applier.ends(0, &["All replicas are in sync again", "has 2 snapshots"]).map(drop)
 }
 
-/// A restore fails after its first PVC, and its second run is killed. The third one keeps what is there, and creates the rest.
+/// A restore is refused for a quota, and fails after its first PVC when that risk is accepted. Its next run is killed.
+/// The last one keeps what is there, and creates the rest within a quota that has no room for more.
 fn kill_and_continue(cluster: &Cluster, platform: &Platform, restore: &str) -> Result<()> {
     let kubectl = |arguments: &[&str]| cluster.ask(&[arguments, &["-n", &platform.namespace]].concat());
-    kubectl(&["create", "quota", "one-pvc", "--hard=persistentvolumeclaims=1"])?;
-    kubectl(&["wait", "quota/one-pvc", "--for=jsonpath={.status.used.persistentvolumeclaims}=0", "--timeout=120s"])?;
-    Applier::start(cluster, &[restore])?.ends(3, &["exceeded quota"])?;
     let uids = || kubectl(&["get", "pvc", "-o", "jsonpath={.items[*].metadata.uid}"]);
+    kubectl(&["create", "quota", "pvcs", "--hard=persistentvolumeclaims=1"])?;
+    kubectl(&["wait", "quota/pvcs", "--for=jsonpath={.status.used.persistentvolumeclaims}=0", "--timeout=120s"])?;
+    Applier::start(cluster, &[restore])?.ends(1, &["risk[refused-pod]: resourcequota/pvcs", "would use 3"])?;
+    ensure!(uids()?.trim().is_empty(), "the refused restore has created a PVC");
+    Applier::start(cluster, &[restore, "--accept", "refused-pod"])?.ends(3, &["exceeded quota"])?;
     let first = uids()?;
     ensure!(first.split_whitespace().count() == 1, "the quota has let these PVCs through: {first}");
-    kubectl(&["delete", "quota", "one-pvc"])?;
+    kubectl(&["patch", "quota/pvcs", "--patch", r#"{"spec":{"hard":{"persistentvolumeclaims":"3"}}}"#])?;
+    kubectl(&["wait", "quota/pvcs", "--for=jsonpath={.status.hard.persistentvolumeclaims}=3", "--timeout=120s"])?;
     Applier::start(cluster, &[restore])?.says(&["continuing with", "creating persistentvolumeclaim"])?;
     Applier::start(cluster, &[restore])?.ends(0, &["the lock expires", "continuing with"])?;
     ensure!(uids()?.contains(first.trim()), "the first PVC was made again");
-    Ok(())
+    kubectl(&["delete", "quota/pvcs"]).map(drop)
 }
 
 fn run(stand: &mut Stand) -> Result<String> {
