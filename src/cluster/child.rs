@@ -40,7 +40,12 @@ pub(super) fn run(mut command: Command, call: Call) -> io::Result<Finished> {
     let Ok(stdout) = stdout.recv_timeout(call.limit) else {
         return child.kill().and(child.wait()).and(Err(io::ErrorKind::TimedOut.into()));
     };
-    let is_success = child.wait()?.success();
+    let status = child.wait()?;
+    // Ctrl-C reaches all children. A process that a signal has ended has given no answer, not even a negative one.
+    if status.code().is_none() {
+        return Err(io::Error::other(status.to_string()));
+    }
+    let is_success = status.success();
     Ok(Finished { is_success, stdout, stderr: stderr.text(if is_success { WARNING_GRACE } else { ERROR_GRACE }) })
 }
 

@@ -111,15 +111,18 @@ impl Process {
     }
 
     /// Returns the path of the server's URL, as Rancher has one. `None` if kubectl does not show its server.
-    fn server_path(&self) -> Option<&str> {
-        let find = || match self.url().ok()? {
-            Some(url) => {
-                let address = url.split_once("://")?.1.trim_end_matches('/');
-                Some(address.find('/').map_or("", |start| &address[start..]).to_owned())
-            }
+    fn server_path(&self) -> Result<Option<&str>> {
+        if let Some(known) = self.server_path.get() {
+            return Ok(known.as_deref());
+        }
+        let path = match self.url()? {
+            Some(url) => url.split_once("://").map(|(_, address)| {
+                let address = address.trim_end_matches('/');
+                address.find('/').map_or("", |start| &address[start..]).to_owned()
+            }),
             None => (self.target.context.is_none() && is_in_pod()).then(String::new),
         };
-        self.server_path.get_or_init(find).as_deref()
+        Ok(self.server_path.get_or_init(|| path).as_deref())
     }
 
     /// Returns the namespace that a wrapper gives kubectl, or else `default`. This call sends no request, so it needs no login.
@@ -131,7 +134,7 @@ impl Process {
 
     /// Returns the argument of `--raw`. An older kubectl drops the path of the server's URL, and would reach another cluster.
     fn raw(&self, path: &str) -> Result<String> {
-        let prefix = self.server_path().unwrap_or_default();
+        let prefix = self.server_path()?.unwrap_or_default();
         if !prefix.is_empty() && self.drops_server_path.get().is_none() {
             // A newer kubectl sends the prefix twice.
             match self.run(&["get", "--raw", &format!("{prefix}/version")], String::new(), LIMIT) {
@@ -144,7 +147,7 @@ impl Process {
 
     /// Lists ConfigMaps as the API server sends them. kubectl takes ten times as long to decode and print them.
     fn raw_config_maps(&self, query: &Query) -> Option<Vec<Value>> {
-        if self.server_path() != Some("") {
+        if self.server_path().ok()? != Some("") {
             return None;
         }
         let url = paths::list(query, "configmap");
