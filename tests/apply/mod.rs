@@ -55,6 +55,15 @@ fn without_kubectl_or_a_connection_the_error_says_so() {
     }
 }
 
+/// A kubeconfig without a current context lets the run go on, so a kill must not look like one.
+#[test]
+fn a_killed_kubectl_has_not_said_that_there_is_no_context() {
+    let folder = Folder::new();
+    let run = run(&folder, Some("kill -KILL $$"), &["uninstall", "cp", "-n", "shop", "--yes"]);
+    assert!(run.code == 3 && run.stderr.contains("kubectl config") && run.stderr.contains("SIGKILL"), "{}", run.stderr);
+    assert_eq!(folder.read("calls"), "config current-context\n");
+}
+
 #[test]
 fn what_is_wrong_offline_never_reaches_the_cluster() {
     let folder = Folder::with(&[("values.yaml", SMALL), ("wrong.yaml", "kafka: { replica: 3 }")]);

@@ -6,7 +6,6 @@ mod fleet;
 mod forward;
 mod help;
 mod init;
-mod kubectl;
 mod proxy;
 mod renamed;
 mod search;
