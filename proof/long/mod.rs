@@ -46,6 +46,9 @@ fn each_case_is_in_one_part() {
     assert!(wrong.is_empty(), "give these cases one part in proof/long/parts.txt: {wrong:#?}");
     let names: std::collections::BTreeSet<&str> = Part::all().chain(Part::core()).map(|part| part.name).collect();
     assert_eq!(names.len(), Part::all().chain(Part::core()).count(), "two parts have the same name");
+    for command in ["build", "core", "status"] {
+        assert!(!names.contains(command), "`.ci/long {command}` is a command, so give the part another name");
+    }
 }
 
 /// A renamed case must not drop out of the core. Each proof that `changes.md` names runs in the gate or in the core.
