@@ -61,6 +61,24 @@ fn a_pending_broker_holds_the_roll_until_it_is_back_or_the_outage_is_accepted() 
 }
 
 #[test]
+fn a_stale_count_of_available_pods_holds_a_roll_only_while_a_pod_is_young() {
+    for (ready_since, code, words, order) in [
+        ("2001-01-01T00:00:00Z", 0, "nodes: 3 of 3 updated", "210"),
+        ("2101-01-01T00:00:00Z", 1, "waits for `minReadySeconds`", "2"),
+    ] {
+        let (lab, mut world) = lab(json!({}));
+        world.uncounted_since = Some(ready_since);
+        for pod in world.objects.values_mut().filter(|object| object["kind"] == "Pod") {
+            if let Some(ready) = pod.pointer_mut("/status/conditions/0") {
+                ready["lastTransitionTime"] = json!("2001-01-01T00:00:00Z");
+            }
+        }
+        lab.ends(&mut world, "-f new.yaml", code, &[words]);
+        assert_eq!(stopped(&mut world), order);
+    }
+}
+
+#[test]
 fn a_bad_setting_stops_only_the_broker_that_is_out_of_sync() {
     let (lab, mut world) = lab(json!({}));
     kafka(&mut world).behind.insert("orders-kafka-0".to_owned(), 1);

@@ -18,6 +18,9 @@ use crate::observe::rollout::pods_of;
 use crate::observe::{Fact, Observation, cause, health, pod};
 use crate::roller::{Node, Platform, Process, Quorum, Vote};
 
+/// How far the clock of a Kubernetes node may be behind this machine's.
+const CLOCK_MARGIN_SECONDS: i64 = 60;
+
 /// A pod, or the template of one that is missing.
 struct Seat<'o> {
     pod: Cow<'o, Value>,
@@ -31,13 +34,23 @@ pub fn is_foreign_zookeeper(pod: &Value) -> bool {
     pod::component(pod).is_empty() && items(&pod["spec"], "containers").any(is_server)
 }
 
+/// True if all Ready pods have been so for `minReadySeconds`.
+///
+/// The workload's count can be many minutes old: while pods lack a new volume, each sync of their StatefulSet fails, and its
+/// controller backs off. So the pods' own conditions count too, with a margin because they come from other clocks.
+fn is_settled(workload: &Value, pods: &[&Value], now: i64) -> bool {
+    let ready = Vec::from_iter(pods.iter().filter(|pod| pod::is_ready(pod)));
+    let least_seconds = workload["spec"]["minReadySeconds"].as_i64().unwrap_or(0) + CLOCK_MARGIN_SECONDS;
+    let is_long_ready = |pod: &Value| pod::readiness_changed(pod).is_some_and(|since| now - since > least_seconds);
+    Workload(workload).available_replicas() >= ready.len() as u64 || ready.iter().all(|pod| is_long_ready(pod))
+}
+
 fn seats(observation: &Observation) -> Vec<Seat<'_>> {
     let mut seats = Vec::new();
     for workload in observation.workloads() {
         let mut pods = pods_of(workload, &observation.pods);
         pods.retain(|pod| pod::is_server(pod));
-        let ready = pods.iter().filter(|pod| pod::is_ready(pod)).count() as u64;
-        let is_settled = Workload(workload).available_replicas() >= ready;
+        let is_settled = is_settled(workload, &pods, observation.time);
         let mut pods = Vec::from_iter(pods.into_iter().map(Cow::Borrowed));
         let first_missing = if workload["kind"] == "StatefulSet" { 0 } else { pods.len() as u64 };
         for ordinal in first_missing..Workload(workload).wanted_replicas() {

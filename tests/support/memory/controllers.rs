@@ -152,7 +152,10 @@ impl World {
         let crashes = !template["metadata"]["annotations"]["crash"].is_null() || !self.reads_metadata(template);
         let last = json!({ "terminated": { "exitCode": 137, "reason": "OOMKilled" } });
         let container = json!({ "name": "main", "ready": false, "restartCount": 5, "state": last, "lastState": last });
-        let ready = json!({ "type": "Ready", "status": if crashes { "False" } else { "True" } });
+        let mut ready = json!({ "type": "Ready", "status": if crashes { "False" } else { "True" } });
+        if let Some(time) = self.uncounted_since {
+            ready["lastTransitionTime"] = json!(time);
+        }
         pod["status"] = json!({ "phase": "Running", "conditions": [ready], "containerStatuses": Vec::from_iter(crashes.then_some(container)) });
         if self.pending.contains(&pod_name) {
             pod["status"] = json!({ "phase": "Pending" });
@@ -202,7 +205,8 @@ impl World {
         if [updated, ready, all.len() as u64] == [count; 3] && set["metadata"]["annotations"][STOPPED].is_null() {
             self.note(format!("end {}", goal(set)));
         }
-        json!({ "replicas": all.len(), "updatedReplicas": updated, "availableReplicas": ready, "readyReplicas": ready, "updateRevision": revision })
+        let available = if self.uncounted_since.is_some() && updated < count { 0 } else { ready };
+        json!({ "replicas": all.len(), "updatedReplicas": updated, "availableReplicas": available, "readyReplicas": ready, "updateRevision": revision })
     }
 
     fn is_kafka_up(&self) -> bool {

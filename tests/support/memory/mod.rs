@@ -73,6 +73,8 @@ pub struct World {
     pub cleaned_jobs: Option<Vec<Value>>,
     /// New pods with these names are not scheduled.
     pub pending: &'static [&'static str],
+    /// If set, new pods say that they are Ready since this time, and no pod counts as available during a roll.
+    pub uncounted_since: Option<&'static str>,
     /// These Secrets do not exist.
     pub missing_secrets: &'static [&'static str],
     /// The objects that runs have applied, whether or not that has changed them.
