@@ -73,6 +73,11 @@ pub fn readiness_changed(pod: &Value) -> Option<i64> {
     seconds(Pod(pod).readiness()?.last_transition)
 }
 
+/// True if the pod has been Ready for more than `seconds` at the time `now`.
+pub(crate) fn is_ready_longer_than(pod: &Value, seconds: i64, now: i64) -> bool {
+    is_ready(pod) && readiness_changed(pod).is_some_and(|since| now - since > seconds)
+}
+
 /// True if the main container runs, as far as Kubernetes knows.
 pub fn is_running(pod: &Value) -> bool {
     Pod(pod).containers().any(|container| main(pod)["name"] == container.name() && container.is_running())

@@ -198,10 +198,7 @@ fn strangers(observation: &Observation, service: &Value, slices: &[Value], findi
 }
 
 fn unpublished(observation: &Observation, service: &Value, slices: &[Value]) -> Option<String> {
-    let is_settled = |pod: &&Value| {
-        let since = pod::readiness_changed(pod);
-        pod::is_ready(pod) && since.is_some_and(|since| observation.time - since > PUBLISHING_SECONDS)
-    };
+    let is_settled = |pod: &&Value| pod::is_ready_longer_than(pod, PUBLISHING_SECONDS, observation.time);
     let is_new = pod::seconds(text(service, "/metadata/creationTimestamp"))? + PUBLISHING_SECONDS > observation.time;
     let ready = observation.servers().filter(is_settled).find(|pod| selects(service, pod) && !is_new)?;
     let has_endpoint = ready_endpoints(service, slices).next().is_some();

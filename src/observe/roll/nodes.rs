@@ -41,8 +41,8 @@ pub fn is_foreign_zookeeper(pod: &Value) -> bool {
 fn is_settled(workload: &Value, pods: &[&Value], now: i64) -> bool {
     let ready = Vec::from_iter(pods.iter().filter(|pod| pod::is_ready(pod)));
     let least_seconds = workload["spec"]["minReadySeconds"].as_i64().unwrap_or(0) + CLOCK_MARGIN_SECONDS;
-    let is_long_ready = |pod: &Value| pod::readiness_changed(pod).is_some_and(|since| now - since > least_seconds);
-    Workload(workload).available_replicas() >= ready.len() as u64 || ready.iter().all(|pod| is_long_ready(pod))
+    Workload(workload).available_replicas() >= ready.len() as u64
+        || ready.iter().all(|pod| pod::is_ready_longer_than(pod, least_seconds, now))
 }
 
 fn seats(observation: &Observation) -> Vec<Seat<'_>> {
