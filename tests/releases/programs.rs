@@ -15,5 +15,5 @@ mod v6764a5bd;
 #[path = "106782ae/program.rs"]
 mod v106782ae;
 
-#[path = "0.5.0/program.rs"]
-mod v0_5_0;
+#[path = "a1f136af/program.rs"]
+mod a1f136af;
