@@ -1,9 +1,9 @@
-//! `cargo test` tries a sample of the hostile words, of the random values, and of the events that disturb a run. The long run
-//! tries all of them.
+//! `cargo test` tries a sample of the hostile words, of the random values, of the failures of servers, and of the events that
+//! disturb a run. The long run tries all of them, or more.
 
 use crate::support::binary::{finish, repository};
 
-trials![; long: interference_at_every_moment, interference_in_a_dense_sample, values_take_every_hostile_word, values_at_random_are_refused_or_rendered];
+trials![; long: failures_in_every_state, failures_through_more_commands, interference_at_every_moment, interference_in_a_dense_sample, values_take_every_hostile_word, values_at_random_are_refused_or_rendered];
 
 fn interference_at_every_moment() {
     passes("apply::interference::", "fewer_brokers", ("CPGEN_INTERFERENCE", "1"));
@@ -12,6 +12,14 @@ fn interference_at_every_moment() {
 /// For the core, of whose three hours the whole test would take half.
 fn interference_in_a_dense_sample() {
     passes("apply::interference::", "fewer_brokers", ("CPGEN_INTERFERENCE", "11"));
+}
+
+fn failures_in_every_state() {
+    passes("apply::failures::decisions::", "with_zookeeper", ("CPGEN_LONG", "1"));
+}
+
+fn failures_through_more_commands() {
+    passes("apply::failures::commands::", "with_zookeeper", ("CPGEN_FAILURES", "20"));
 }
 
 fn values_take_every_hostile_word() {

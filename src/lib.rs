@@ -34,6 +34,8 @@ pub mod roller;
 pub mod rules;
 mod secrets;
 pub mod terminal;
+#[doc(hidden)]
+pub mod unstable;
 pub mod values;
 
 pub use crate::moved::in_root::*;

@@ -209,10 +209,14 @@ pub fn annotate(world: &mut World) {
     world.apply_all(&[set], Manager::ServerSide("injector"));
 }
 
-/// Gives the watcher a pod. The Deployments in memory start none.
 pub fn start_watcher(world: &mut World) {
-    let template = world.of_kind("Deployment").next().unwrap()["spec"]["template"].clone();
-    let name = json!({ "name": "orders-provisioning-watcher-a", "namespace": "streaming" });
+    start_pod(world, "orders-provisioning-watcher");
+}
+
+/// Gives a Deployment a pod. Those in memory start none.
+pub fn start_pod(world: &mut World, deployment: &str) {
+    let template = world.get(&format!("deployment.apps/{deployment}")).unwrap()["spec"]["template"].clone();
+    let name = json!({ "name": format!("{deployment}-a"), "namespace": "streaming" });
     let state = json!({ "name": template["spec"]["containers"][0]["name"], "ready": true, "state": { "running": {} } });
     let status = json!({ "conditions": [{ "type": "Ready", "status": "True" }], "containerStatuses": [state] });
     world.store(merged(&template, &json!({ "apiVersion": "v1", "kind": "Pod", "metadata": name, "status": status })));

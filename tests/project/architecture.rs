@@ -72,6 +72,7 @@ const CPGEN: Table = &[
             "observe",
         ],
     ),
+    ("unstable", &["cluster", "roller", "observe"]),
     ("cli", &["import", "emit"]),
     (
         "commands",

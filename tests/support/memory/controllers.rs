@@ -73,6 +73,7 @@ impl World {
             cleaned.extend(ended.map(|(_, job)| job));
         }
         self.replicate();
+        self.run_servers();
         self.versions > before
     }
 
@@ -161,6 +162,7 @@ impl World {
             pod["status"] = json!({ "phase": "Pending" });
         }
         self.start_node(&mut pod, template);
+        self.report_server(&mut pod);
         self.admission.mutated(pod)
     }
 
@@ -172,6 +174,9 @@ impl World {
         for ordinal in &missing {
             if self.refusal_of_pods(set).is_some() {
                 break;
+            }
+            if self.stays_missing(&reference(*ordinal).name) {
+                continue;
             }
             let pod = self.pod(set, &reference(*ordinal).name);
             self.drained.remove(name(&pod));
@@ -195,7 +200,8 @@ impl World {
             .iter()
             .rev()
             .find(|(ordinal, pod)| *ordinal >= count || *ordinal >= partition && is_old(pod) && may_go(pod));
-        if let Some((ordinal, _)) = next.filter(|_| missing.is_empty()) {
+        if let Some((ordinal, _)) = next.filter(|(_, pod)| missing.is_empty() && !self.is_lost(name(pod))) {
+            self.stop_server(&reference(*ordinal).name);
             self.objects.remove(&reference(*ordinal));
             self.versions += 1;
         }

@@ -108,7 +108,7 @@ impl World {
             .into_iter()
             .flatten()
             .filter(|entry| text(entry, "/name").starts_with("CPGEN_WAIT") || entry["name"] == "CPGEN_FIRST_ID");
-        let is_disk = |mount: &&Value| text(mount, "/mountPath").starts_with("/var/lib/kafka/");
+        let is_disk = |mount: &&Value| text(mount, "/mountPath").starts_with("/var/lib/");
         let disks = Vec::from_iter(main["volumeMounts"].as_array().into_iter().flatten().filter(is_disk));
         pod["spec"]["containers"] = json!([{ "name": main["name"], "image": main["image"], "ports": main["ports"], "resources": main["resources"], "env": Vec::from_iter(waits), "volumeMounts": disks }]);
         let live = template["spec"]["volumes"]
@@ -162,6 +162,9 @@ impl World {
 
     /// Follows the deletion of a pod by cpgen.
     pub(super) fn stop_node(&mut self, pod: &Value) {
+        if self.truth.is_some() {
+            return self.stop_server(name(pod));
+        }
         // Without exec, cpgen cannot end the preStop hook, which waits until the others have caught up.
         if let (Some(kafka), true) = (&mut self.kafka, self.forbidden.contains(&"pods/exec")) {
             kafka.behind.clear();

@@ -10,6 +10,7 @@ mod interference;
 mod kafka;
 mod server;
 pub mod trace;
+pub mod truth;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -60,6 +61,8 @@ pub struct World {
     pub log: &'static str,
     /// With it, the nodes answer what `cpgen status` asks.
     pub kafka: Option<Kafka>,
+    /// With it, the nodes fail and answer as real ones do, and `kafka` serves only the watcher.
+    pub truth: Option<truth::Truth>,
     /// The level of `metadata.version`. The first node that starts sets it.
     pub metadata_level: Option<u64>,
     /// The user may not read these kinds, or use these subresources: `secret`, `pods/exec`, `pods/eviction`, `pods/create`,

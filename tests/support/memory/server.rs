@@ -29,6 +29,10 @@ fn error<T>(kind: ErrorKind, name: &ObjectRef, what: &str) -> Result<T> {
     Err(Error::new(kind, format!("{name} {what}")))
 }
 
+fn failure_in_pod(message: &str) -> Error {
+    Error::new(ErrorKind::Unavailable, message)
+}
+
 impl World {
     /// Applies manifests as another program would. Nothing that it does counts as a violation.
     pub fn apply_all(&mut self, manifests: &[Value], manager: Manager) {
@@ -185,6 +189,13 @@ impl State {
                 error(ErrorKind::Conflict, &name, "has another UID")
             }
             _ if self.world.undeletable == Some(&name.kind) => Ok(()),
+            Some(_) if name.kind == "pod" && self.world.is_lost(&name.name) => {
+                self.world.stop_server(&name.name);
+                self.world.edit(&name.to_string(), |pod| {
+                    pod["metadata"]["deletionTimestamp"] = "2027-01-15T08:00:00Z".into()
+                });
+                Ok(())
+            }
             _ => self.write(&name, None, cascade),
         }
     }
@@ -432,7 +443,7 @@ impl Kubectl for Memory {
             if state.world.refused == Some("eviction") {
                 return Err(Error::new(ErrorKind::Forbidden, "admission webhook \"guard\" denied the request"));
             }
-            if state.world.is_budget_spent {
+            if state.world.is_budget_spent || state.world.lacks_ready_peers(pod) {
                 return Ok(false);
             }
             state.delete_seen(pod, Cascade::Background).map(|()| true)
@@ -441,6 +452,11 @@ impl Kubectl for Memory {
 
     fn logs(&self, request: &Logs) -> Result<String> {
         self.read("pods/log", |state| {
+            if let Some(truth) = &state.world.truth
+                && let Some(server) = truth.find(request.pod)
+            {
+                return truth.log(&truth.servers[server]).map_err(failure_in_pod);
+            }
             let pod = state.world.objects.get(&ObjectRef::new("", "Pod", request.pod));
             let own = pod.and_then(|pod| pod["status"]["log"].as_str());
             Ok(state.world.slow_log().unwrap_or_else(|| own.unwrap_or(state.world.log).to_owned()))
@@ -449,6 +465,11 @@ impl Kubectl for Memory {
 
     fn exec(&self, request: &Exec) -> Result<String> {
         self.read("pods/exec", |state| {
+            if let Some(truth) = &mut state.world.truth
+                && let Some(server) = truth.find(request.pod)
+            {
+                return truth.exec(server, request.arguments).map_err(failure_in_pod);
+            }
             let is_open = state.world.kafka.as_ref().is_some_and(|kafka| kafka.closed != Some(request.pod));
             if request.arguments.contains(&"kafka-leader-election") {
                 state.witness.trace.note_change();

@@ -1,0 +1,10 @@
+//! What cpgen's own tests need of its private modules. Any version may change it.
+
+use crate::cluster::{Kubectl, Result};
+use crate::observe::{Depth, Sight};
+use crate::roller::Platform;
+
+/// Reads a platform as a roll does before it stops a pod.
+pub fn look(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Platform> {
+    Ok(Sight::read(kubectl, namespace, platform, &[], Depth::Clients)?.platform)
+}
