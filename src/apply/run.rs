@@ -145,7 +145,7 @@ impl Run<'_> {
             cluster.informed(|| decide::choose(self.goal, &stored, inputs(self.session, snapshot)))
         };
         let mut course = choose(&snapshot)?;
-        if matches!(course.way, Way::LeftToTool) && course.checks.depth() == Some(Depth::Pods) {
+        if matches!(course.way, Way::LeftToTool) && course.checks.stops_nodes() {
             let sight = Sight::read(cluster.kubectl, &cluster.namespace, &cluster.platform, &[], Depth::Clients)?;
             snapshot.nodes = Some(sight.platform.into());
             course = choose(&snapshot)?;

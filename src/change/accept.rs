@@ -23,6 +23,8 @@ pub(crate) struct Objection {
     pub risk: RiskName,
     /// What tells it from other objections with that name. An acceptance covers exactly this.
     subject: Subject,
+    /// The sentence by which a release has named this risk. Its key still accepts it.
+    released_sentence: Option<String>,
     /// One line for the user.
     pub text: String,
     /// What the user can do about it. It may be empty.
@@ -32,18 +34,28 @@ pub(crate) struct Objection {
 impl Objection {
     pub fn new(risk: RiskName, text: impl Into<String>) -> Objection {
         let text: String = text.into();
-        Objection { risk, subject: Subject::new(&text), text, advice: String::new() }
+        Objection { risk, subject: Subject::new(&text), released_sentence: None, text, advice: String::new() }
     }
 
     /// Returns the objection to a risk of `object`, which is `KIND/NAME`.
     pub fn about(risk: RiskName, object: &str, sentence: &str) -> Objection {
         let subject = Subject::about(&risk, object, sentence);
-        Objection { risk, subject, text: format!("{object}: {sentence}"), advice: String::new() }
+        Objection {
+            risk,
+            subject,
+            released_sentence: None,
+            text: format!("{object}: {sentence}"),
+            advice: String::new(),
+        }
     }
 
     /// Returns the objection that stands for whatever the Job of a plan measures under this name.
     pub fn measured(name: &str) -> Objection {
         Objection::new(RiskName::new(name), "whatever the Job of the plan measures")
+    }
+
+    pub fn with_released_sentence(self, sentence: &str) -> Objection {
+        Objection { released_sentence: Some(sentence.to_owned()), ..self }
     }
 
     pub fn with_advice(self, advice: impl Into<String>) -> Objection {
@@ -91,7 +103,8 @@ impl Acceptances {
     }
 
     pub fn covers(&self, objection: &Objection) -> bool {
-        self.written.contains(&self.key(objection))
+        let released = objection.released_sentence.as_ref().map(|text| Objection::new(objection.risk.clone(), text));
+        released.iter().chain([objection]).any(|one| self.written.contains(&self.key(one)))
     }
 
     /// Returns the names with which a plan is made. `predicted` are the risks that a comparison of the manifests has found.

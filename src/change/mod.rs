@@ -14,7 +14,7 @@ pub(crate) mod risks;
 mod schemas;
 mod state;
 mod statements;
-mod subject;
+pub(crate) mod subject;
 mod summary;
 mod teams;
 

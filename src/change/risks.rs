@@ -90,6 +90,7 @@ const REGISTRY: [(Class, &[&str]); 6] = [
             "other-owner",
             "refused-pod",
             "revived-user",
+            "stalled-recovery",
             "terminating-pvc",
             "tiered-backup",
             "unchecked-requirement",
@@ -134,6 +135,7 @@ impl RiskName {
     pub const OTHER_OWNER: RiskName = RiskName::known("other-owner");
     pub const REFUSED_POD: RiskName = RiskName::known("refused-pod");
     pub const REVIVED_USER: RiskName = RiskName::known("revived-user");
+    pub const STALLED_RECOVERY: RiskName = RiskName::known("stalled-recovery");
     pub const TERMINATING_PVC: RiskName = RiskName::known("terminating-pvc");
     pub const UNCHECKED_REQUIREMENT: RiskName = RiskName::known("unchecked-requirement");
     pub const UNCHECKED_STOP: RiskName = RiskName::known("unchecked-stop");

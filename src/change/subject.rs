@@ -78,3 +78,27 @@ fn stopping_brokers(sentence: &str) -> Option<RangeInclusive<u32>> {
     };
     Some(first.parse().ok()?..=last.parse().ok()?)
 }
+
+/// What a risk `only-copy` of a comparison says is lost with the disks of brokers or voters.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Erased {
+    /// A long name is an excerpt.
+    Topic(String),
+    /// All topics with at most so many replicas.
+    TopicsUpTo(usize),
+    KraftMetadata,
+    ZooKeeperData,
+}
+
+impl Erased {
+    pub fn named_in(sentence: &str) -> Option<Erased> {
+        let words = Vec::from_iter(sentence.split_once(':')?.0.split(' '));
+        match words[..] {
+            ["brokers", .., "topic", name, "has", _, _] => Some(Erased::Topic(name.trim_matches('`').to_owned())),
+            ["brokers", .., replicas, _] => replicas.parse().ok().map(Erased::TopicsUpTo),
+            [_, "of", _, "ZooKeeper", ..] => Some(Erased::ZooKeeperData),
+            [_, "of", _, "controller" | "controllers", ..] => Some(Erased::KraftMetadata),
+            _ => None,
+        }
+    }
+}

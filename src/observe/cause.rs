@@ -44,6 +44,8 @@ pub enum Trouble {
     NotReady,
     /// It checks its logs after an unclean shutdown.
     Recovers,
+    /// That check has made no progress for minutes.
+    StuckInRecovery,
     Stops,
     /// Its containers have ended, and a finalizer keeps it.
     Held,
@@ -96,14 +98,6 @@ pub fn log_source(pod: &Value, now: i64) -> Option<LogSource<'_>> {
     let is_needed = exit.map_or(container.is_running(), |end| !end.is_out_of_memory());
     let is_previous = exit.is_some() && container.exit().is_none();
     is_needed.then(|| LogSource { container: container.name(), is_previous })
-}
-
-/// True if the running container of a pod is not Ready, and says that it recovers its logs.
-pub fn recovers_logs(pod: &Value, evidence: &Evidence, now: i64) -> bool {
-    let has_current_log = log_source(pod, now).is_some_and(|source| !source.is_previous);
-    has_current_log
-        && culprit(pod).is_some_and(Container::is_running)
-        && evidence.log(pod).and_then(log::recovery).is_some()
 }
 
 /// Explains a pod that is not Ready.
@@ -217,13 +211,14 @@ impl Inquiry<'_> {
         let probe = probe.filter(|probe| !probe.message.is_empty() && !probe.message.contains("refused"));
         if let Some(log) = self.log() {
             if let Some(Quote { text, time }) = log::recovery(log) {
-                let text = match time.map(|time| self.now - time) {
+                let (trouble, text) = match time.map(|time| self.now - time) {
                     Some(pause @ RECOVERY_STEP_SECONDS..) => {
-                        format!("{UNKNOWN}; no progress for {} in its {text}", span(pause.unsigned_abs()))
+                        let pause = span(pause.unsigned_abs());
+                        (Trouble::StuckInRecovery, format!("{UNKNOWN}; no progress for {pause} in its {text}"))
                     }
-                    _ => text,
+                    _ => (Trouble::Recovers, text),
                 };
-                return self.by_log(Trouble::Recovers, Quote { text, time });
+                return self.by_log(trouble, Quote { text, time });
             }
             if let Some(text) = log::awaited(log) {
                 return self.by_log(Trouble::Waits, Quote { text, time: log.last_time() });

@@ -44,6 +44,12 @@ pub struct Sockets {
     pub open: BTreeMap<IpAddr, u64>,
 }
 
+impl Attempt {
+    pub fn has_succeeded(&self) -> bool {
+        self.ports.values().any(Result::is_ok)
+    }
+}
+
 impl Failure {
     /// Names the step that fails.
     pub fn describe(&self, target: &str) -> String {
@@ -72,6 +78,11 @@ impl Dials {
     pub fn has_failed_to_reach(&self, to: &Value) -> bool {
         let attempts = self.attempts.values().filter_map(|targets| targets.get(pod::name(to)));
         attempts.flat_map(|attempt| attempt.ports.values()).any(Result::is_err)
+    }
+
+    /// True if some pod has got an answer from a port of this one.
+    pub fn has_reached(&self, to: &Value) -> bool {
+        self.attempts.values().filter_map(|targets| targets.get(pod::name(to))).any(Attempt::has_succeeded)
     }
 
     pub fn sockets(&self, pod: &Value, port: u64) -> Option<Sockets> {

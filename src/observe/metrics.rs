@@ -16,8 +16,10 @@ pub const ZOOKEEPER_OFFSET: &str = "zookeeper_zxid";
 /// 1 for the leader of a quorum.
 pub const IS_ACTIVE: &str = "kafka_controller_kafkacontroller_activecontrollercount";
 pub const IS_ZOOKEEPER_LEADER: &str = "zookeeper_is_leader";
-/// 1 for a controller that a dynamic quorum does not count.
-pub const IS_OBSERVER: &str = "kraft_is_observer";
+/// Its label `state` is `follower`, `observer` and so on.
+pub const RAFT_STATE: &str = "kafka_server_raft_metrics_current_state";
+/// The id of the leader that a controller has last known, or -1.
+pub const RAFT_LEADER: &str = "kafka_server_raft_metrics_current_leader";
 /// The age in milliseconds of the last record that a controller has applied.
 pub const APPLY_LAG: &str = "kafka_controller_kafkacontroller_lastappliedrecordlagms";
 
@@ -75,8 +77,12 @@ impl Metrics {
         let replies: Vec<Value> = lines.map(|line| serde_json::from_str(line).ok()).collect::<Option<_>>()?;
         let mut metrics = Metrics::default();
         for (mbean, attributes) in replies.iter().filter_map(|reply| reply["value"].as_object()).flatten() {
-            if attributes["current-state"] == "observer" {
-                metrics.add(IS_OBSERVER, [], 1.0);
+            // Jolokia puts an error message in the place of an attribute that its policy hides.
+            if let Some(state) = attributes["current-state"].as_str().filter(|state| !state.contains(' ')) {
+                metrics.add(RAFT_STATE, [("state", state)], 1.0);
+            }
+            if let Some(leader) = attributes["current-leader"].as_f64() {
+                metrics.add(RAFT_LEADER, [], leader);
             }
             let (Some((domain, keys)), Some(value)) = (mbean.split_once(':'), attributes["Value"].as_f64()) else {
                 continue;

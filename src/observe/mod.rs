@@ -9,6 +9,7 @@ mod cause;
 mod certificate;
 mod dial;
 mod events;
+mod fact;
 pub(crate) mod health;
 pub(crate) mod history;
 pub(crate) mod limits;
@@ -21,6 +22,7 @@ pub(crate) mod pod;
 mod probes;
 mod read;
 pub(crate) mod record;
+mod recovery;
 pub(crate) mod resize;
 pub(crate) mod roll;
 pub(crate) mod rollout;
@@ -29,13 +31,12 @@ pub(crate) mod source;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::ser::SerializeMap;
-use serde::{Serialize, Serializer};
 use serde_json::Value;
 
 use crate::manifest::is_workload;
 use certificate::Certificate;
 use dial::Dials;
+pub(crate) use fact::{Fact, Reason};
 pub(crate) use health::{Health, Verdict, diagnose};
 use listener::{Advertised, Templates};
 use log::Log;
@@ -50,56 +51,6 @@ pub(crate) use read::{
     reason, warnings,
 };
 
-/// Something that was read, or the reason why it could not be.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Fact<T> {
-    Known(T),
-    Unknown(String),
-}
-
-impl<T> Fact<T> {
-    pub fn known(&self) -> Option<&T> {
-        match self {
-            Fact::Known(value) => Some(value),
-            Fact::Unknown(_) => None,
-        }
-    }
-
-    pub fn reason(&self) -> Option<&str> {
-        match self {
-            Fact::Known(_) => None,
-            Fact::Unknown(reason) => Some(reason),
-        }
-    }
-
-    pub fn map<U>(&self, change: impl FnOnce(&T) -> U) -> Fact<U> {
-        match self {
-            Fact::Known(value) => Fact::Known(change(value)),
-            Fact::Unknown(reason) => Fact::Unknown(reason.clone()),
-        }
-    }
-}
-
-impl<T> Default for Fact<T> {
-    fn default() -> Fact<T> {
-        Fact::Unknown("it has not been read".to_owned())
-    }
-}
-
-/// The value itself, or `{"unknown": REASON}`.
-impl<T: Serialize> Serialize for Fact<T> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self {
-            Fact::Known(value) => value.serialize(serializer),
-            Fact::Unknown(reason) => {
-                let mut map = serializer.serialize_map(Some(1))?;
-                map.serialize_entry("unknown", reason)?;
-                map.end()
-            }
-        }
-    }
-}
-
 /// One platform at one moment.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Observation {
@@ -112,7 +63,7 @@ pub(crate) struct Observation {
     pub pods: Vec<Value>,
     pub claims: Vec<Value>,
     /// The kinds that could not be listed, each with the reason.
-    pub unread: BTreeMap<String, String>,
+    pub unread: BTreeMap<String, Reason>,
     /// The ConfigMap of `cpgen apply`.
     pub record: Fact<Option<Value>>,
     /// The Lease of `cpgen apply`.
@@ -126,7 +77,9 @@ pub(crate) struct Observation {
     pub settings: Fact<BTreeMap<(String, String), String>>,
     /// The number of controllers that Kafka's nodes are configured with.
     pub voters: Option<usize>,
-    /// The Ready pods that have answered neither another pod nor themselves.
+    /// The same for ZooKeeper's servers.
+    pub ensemble: Option<usize>,
+    /// The pods that have answered neither another pod nor themselves.
     pub frozen: BTreeSet<String>,
     /// `None` below [`Depth::Clients`].
     pub surroundings: Option<Surroundings>,
@@ -146,6 +99,8 @@ pub(crate) struct Evidence {
     pub events: Vec<Value>,
     /// The end of the log that explains a pod best, by pod.
     pub logs: BTreeMap<String, Fact<Log>>,
+    /// The current logs of starting brokers, where `logs` has another or none. Only the roller reads them.
+    pub start_logs: BTreeMap<String, Fact<Log>>,
     /// Why a stopping pod waits, by pod.
     pub holds: BTreeMap<String, String>,
     /// What keeps the process of a silent pod from running, by pod.
@@ -207,7 +162,7 @@ impl Observation {
 
     /// True if a pod has been asked for its metrics, and the time has run out.
     fn is_late(&self, pod: &Value) -> bool {
-        self.readings.get(pod::name(pod)).and_then(Fact::reason) == Some(read::LATE)
+        self.readings.get(pod::name(pod)).and_then(Fact::why) == Some(&Reason::Late)
     }
 
     fn is_throttled(&self, pod: &Value) -> bool {

@@ -180,14 +180,15 @@ pub struct Disk<'v> {
     pub claim: Option<&'v str>,
 }
 
-/// Returns the PVCs of the main container, and the ephemeral disks of a Kafka node.
+/// Returns the PVCs of the main container, and the ephemeral disks of a Kafka node or ZooKeeper server.
 pub fn disks(pod: &Value) -> Vec<Disk<'_>> {
     let disks = mounts(pod).map(|(path, volume)| Disk {
         name: text(volume, "/name"),
         path,
         claim: volume["persistentVolumeClaim"]["claimName"].as_str(),
     });
-    let is_data = |path: &str| is_kafka_node(pod) && path.contains("/var/lib/kafka/");
+    let is_data =
+        |path: &str| is_kafka_node(pod) && path.contains("/var/lib/kafka/") || path.contains("/var/lib/zookeeper/");
     disks.filter(|disk| disk.claim.is_some() || is_data(disk.path)).collect()
 }
 

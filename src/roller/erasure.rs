@@ -1,8 +1,9 @@
 //! May the disks of this node be erased? Unlike a restart, that has no exemption, and no probe stands in for an answer.
 //!
-//! 1. Each of its partitions has an ISR without it, whose brokers all serve and keep their PVCs. The leader is one of them.
+//! 1. A controller is active. Each of its partitions has an ISR without it, whose brokers all serve and keep their PVCs. The leader is one of them.
 //! 2. If it is a voter, another one leads, and the others that have caught up are a majority.
 
+use super::leadership::Leadership;
 use super::platform::{Danger, Node, Partition, Partitions, Platform, Vote};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -30,12 +31,18 @@ fn keeps_its_data(node: &Node) -> bool {
 
 fn partitions(node: usize, is_erased: &dyn Fn(&Partition) -> bool, platform: &Platform) -> Erasure {
     let unproven = |reason: &str| Erasure::Unproven(reason.to_owned());
+    if !platform.nodes[node].is_broker {
+        return Erasure::Safe;
+    }
+    if platform.nodes.iter().filter(|other| other.is_broker).count() == 1 {
+        return unproven("no other broker has a copy of any partition");
+    }
+    if let Leadership::Lacking(reason) | Leadership::Unknown(reason) | Leadership::Unasked(reason) =
+        platform.controller(platform.nodes[node].metadata())
+    {
+        return Erasure::Unproven(format!("{reason}, so the ISRs may be outdated"));
+    }
     let listed = match &platform.partitions {
-        _ if !platform.nodes[node].is_broker => return Erasure::Safe,
-        _ if platform.nodes.iter().filter(|other| other.is_broker).count() == 1 => {
-            return unproven("no other broker has a copy of any partition");
-        }
-        _ if platform.lacks_controller => return unproven("no controller is active, so the ISRs may be outdated"),
         Partitions::Listed(listed) => listed,
         Partitions::Unknown(reason) => return unproven(reason),
         Partitions::Unasked => return unproven(platform.unasked().unwrap_or("the brokers cannot be asked")),
@@ -62,10 +69,10 @@ fn partitions(node: usize, is_erased: &dyn Fn(&Partition) -> bool, platform: &Pl
 }
 
 fn lacking_majority(node: &Node, platform: &Platform) -> Option<String> {
-    let voters = platform.members(node.quorum?).filter(|member| member.vote() != Some(Vote::Observer));
+    let quorum = node.quorum?;
     let has_copy =
         |other: &&Node| other.name != node.name && other.vote() == Some(Vote::CaughtUp) && keeps_its_data(other);
-    let (copies, needed) = (Vec::from_iter(voters.clone().filter(has_copy)), voters.count() / 2 + 1);
+    let (copies, needed) = (Vec::from_iter(platform.voters(quorum).filter(has_copy)), platform.majority(quorum));
     if copies.len() < needed {
         return Some(format!("the quorum needs {needed} other voters that have caught up, and has {}", copies.len()));
     }

@@ -4,12 +4,21 @@
 //! `cpgen status`, and a [`Roll`] asks it before each batch. [`may_erase`] judges it for the advice about a disk.
 
 mod batch;
+mod comeback;
 mod erasure;
+mod leadership;
+mod losses;
+mod offer;
 mod platform;
 mod turn;
 mod verdict;
 
+pub(crate) use comeback::StoppedPod;
 pub use erasure::{Erasure, may_erase};
-pub use platform::{Danger, Hazard, Node, Partition, Partitions, Platform, Process, Quorum, Vote};
+pub(crate) use leadership::Leadership;
+pub(crate) use losses::erasure_sentence;
+pub use losses::hazards;
+pub(crate) use offer::Offer;
+pub use platform::{Danger, Hazard, Loss, Node, Partition, Partitions, Platform, Process, Pulse, Quorum, Vote};
 pub use turn::{Goal, Obstacle, Pause, Roll, Turn};
-pub use verdict::{Verdict, Waivers, hazards, may_stop};
+pub use verdict::{Verdict, Waivers, may_stop};

@@ -1,12 +1,14 @@
 //! The pods, partitions and quorums of a platform at one moment. A node is named by its index in [`Platform::nodes`].
 
+use std::collections::BTreeMap;
+
 #[derive(Clone, Debug)]
 pub struct Platform {
     pub nodes: Vec<Node>,
     pub partitions: Partitions,
     /// The number of under-replicated partitions that the answering brokers lead.
     pub under_replicated: u64,
-    /// True if no controller is active, so that no partition could get a new leader.
+    /// True if each node that could be the controller denies it, or is down. False proves nothing: ask `Platform::controller`.
     pub lacks_controller: bool,
 }
 
@@ -16,20 +18,37 @@ pub struct Node {
     pub name: String,
     /// Empty if the pod is missing.
     pub uid: String,
+    /// Empty for a voter that the nodes count on, and for which no workload would make a pod.
     pub workload: String,
+    /// The revision of its pod template, and the one that its successor would get.
+    pub revision: String,
+    pub next_revision: String,
     pub is_broker: bool,
+    pub uses_zookeeper: bool,
     pub quorum: Option<Quorum>,
-    /// True for the active controller, also if that is a broker with ZooKeeper, and for ZooKeeper's leader.
+    /// True if it is said to lead its quorum, or to be the controller of brokers with ZooKeeper. That can be outdated.
     pub is_leader: bool,
+    /// True for an active controller whose quorum has just committed a record.
+    pub commits: bool,
     pub process: Process,
+    /// It matters only while the process is silent.
+    pub pulse: Pulse,
+    /// True for a broker that is no voter, has dialled the voters, and has reached none.
+    pub is_cut_off: bool,
     /// What the readiness probe says. A pod that is stopping can still be Ready.
     pub is_ready: bool,
     /// True if all Ready pods of its workload have been so for `minReadySeconds`.
     pub is_settled: bool,
     pub is_stopping: bool,
     pub recovers_logs: bool,
+    /// Why it is unknown whether it recovers its logs.
+    pub unknown_recovery: Option<String>,
+    /// The number of replicas that a move gives it, and that are not in sync yet.
+    pub adding_replicas: usize,
     /// True if it has written to a disk that goes with the pod.
     pub has_ephemeral_data: bool,
+    /// True if the disks with its part of the quorum are PVCs.
+    pub has_durable_metadata: bool,
     /// Why it would come back with less, whatever Kafka's state is.
     pub hazards: Vec<Hazard>,
 }
@@ -58,6 +77,19 @@ pub enum Process {
     },
     /// The Role, a policy or the values rule the question out, for this reason. Only its probe speaks for it.
     Unasked(String),
+}
+
+/// What else is known of a node that gives no metrics.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub enum Pulse {
+    /// Commands run in its pod, and it does not answer there either.
+    #[default]
+    Flat,
+    /// One of its Kafka ports answers requests.
+    Beats,
+    /// It is not Ready, and no command runs in its pod. Its kubelet would not stop it either.
+    Lost,
+    Unmeasured,
 }
 
 /// What an answering node does in its quorum.
@@ -101,6 +133,22 @@ pub struct Hazard {
     /// Acceptance keys are made from this sentence, so it is a stored format.
     pub text: String,
     pub advice: String,
+    /// What goes with an ephemeral disk.
+    pub loss: Option<Loss>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Loss {
+    /// Partitions of these topics, each topic with its replication factor.
+    Topics {
+        pod: String,
+        topics: BTreeMap<String, usize>,
+    },
+    /// Unknown partitions of a platform with so many brokers.
+    AnyPartition {
+        brokers: usize,
+    },
+    Metadata(Quorum),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -108,6 +156,8 @@ pub enum Danger {
     TerminatingPvc,
     MissingPvc,
     OnlyCopy,
+    /// Nobody says whether Kafka still has the topic with a component's state.
+    UncheckedCopy,
     Quota,
     Certificate,
 }
@@ -120,6 +170,10 @@ impl Danger {
 }
 
 impl Partition {
+    pub(super) fn topic(&self) -> &str {
+        self.name.rsplit_once('-').map_or(&self.name, |(topic, _)| topic)
+    }
+
     /// True if it has no more replicas than it needs, so that every restart interrupts it.
     pub fn has_no_spare(&self) -> bool {
         self.replicas.len() <= self.min_in_sync.max(1)
@@ -148,7 +202,16 @@ impl Node {
         matches!(self.process, Process::Silent { has_timed_out: true, .. })
     }
 
-    pub(super) fn vote(&self) -> Option<Vote> {
+    /// Returns where a broker keeps its metadata.
+    pub(crate) fn metadata(&self) -> Quorum {
+        if self.uses_zookeeper { Quorum::ZooKeeper } else { Quorum::Kraft }
+    }
+
+    pub(super) fn why_unasked(&self) -> Option<&str> {
+        if let Process::Unasked(reason) = &self.process { Some(reason) } else { None }
+    }
+
+    pub(crate) fn vote(&self) -> Option<Vote> {
         if let Process::Answers { vote, .. } = self.process { Some(vote) } else { None }
     }
 
@@ -181,13 +244,10 @@ impl Platform {
 
     /// Returns why a broker or voter cannot be asked.
     pub fn unasked(&self) -> Option<&str> {
-        self.nodes.iter().find_map(|node| match &node.process {
-            Process::Unasked(reason) if node.has_role() => Some(reason.as_str()),
-            _ => None,
-        })
+        self.nodes.iter().filter(|node| node.has_role()).find_map(Node::why_unasked)
     }
 
-    pub(super) fn members(&self, quorum: Quorum) -> impl Iterator<Item = &Node> + Clone {
+    pub(crate) fn members(&self, quorum: Quorum) -> impl Iterator<Item = &Node> + Clone {
         self.nodes.iter().filter(move |node| node.quorum == Some(quorum))
     }
 
@@ -201,15 +261,22 @@ impl Platform {
             }
             (Process::Silent { is_fenced, .. }, None) => *is_fenced,
             (Process::Silent { has_timed_out, .. }, Some(quorum)) => {
-                let mut votes =
-                    self.members(quorum).filter_map(Node::vote).filter(|vote| *vote != Vote::None).peekable();
-                *has_timed_out && votes.peek().is_some() && votes.all(|vote| vote == Vote::Leaderless)
+                *has_timed_out && node.pulse == Pulse::Flat && self.is_leaderless_by_all_answers(quorum)
             }
         }
     }
 
     /// True if a node does not answer, and Kafka does not rely on it for any partition. It would not react to SIGTERM either.
     pub fn hangs(&self, node: &Node) -> bool {
-        node.has_timed_out() && (!node.may_serve_partitions() || self.serves_nothing(node))
+        let is_confirmed = self.serves_nothing(node) || node.pulse == Pulse::Flat && !node.may_serve_partitions();
+        node.has_timed_out() && node.pulse != Pulse::Beats && is_confirmed
+    }
+
+    /// Counts the in-sync replicas that go on serving without `pods`. Kafka takes some seconds to drop a dead broker from an ISR.
+    pub(super) fn remaining(&self, partition: &Partition, pods: &[usize]) -> usize {
+        // Only the ISR speaks for a broker outside the platform.
+        let serves =
+            |replica: usize| self.nodes.get(replica).is_none_or(|node| node.serves_partitions() && !node.is_stopping);
+        partition.in_sync.iter().filter(|replica| !pods.contains(replica) && serves(**replica)).count()
     }
 }

@@ -1,14 +1,16 @@
 //! May these pods stop now? The question is whether the *others* can do without them.
 //!
 //! 1. Each pod would come back with its PVCs, and could start.
-//! 2. None of them recovers its logs.
-//! 3. Unless a pod serves nothing: no other node is stopping, each quorum keeps its majority, and each partition keeps its
-//!    `min.insync.replicas`. One that has no node to spare needs all its other nodes instead. Where nodes cannot be asked, their probes
-//!    stand in.
+//! 2. None of them recovers its logs, or may do so.
+//! 3. Unless a pod serves nothing: no other node is stopping, each quorum keeps its majority, brokers have a controller, and each
+//!    partition keeps its `min.insync.replicas`. One that has no node to spare needs all its other nodes instead. Where nodes cannot
+//!    be asked, their probes stand in.
 //! 4. No stop erases the only complete copy of something.
 
 use kube_verdict::source::counted;
 
+use super::leadership::Leadership;
+use super::losses::hazards;
 use super::platform::{Danger, Hazard, Node, Partition, Partitions, Platform, Process, Quorum, Vote};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -28,10 +30,13 @@ pub struct Waivers<'w> {
     pub unknown: bool,
     /// Says whether a pod may stop although Kafka needs it.
     pub need: &'w dyn Fn(&Node) -> bool,
+    /// Says whether a pod may stop although it recovers its logs.
+    pub recovery: &'w dyn Fn(&Node) -> bool,
 }
 
 impl Waivers<'_> {
-    pub const NONE: Waivers<'static> = Waivers { hazard: &|_| false, unknown: false, need: &|_| false };
+    pub const NONE: Waivers<'static> =
+        Waivers { hazard: &|_| false, unknown: false, need: &|_| false, recovery: &|_| false };
 }
 
 /// `pods` are indexes of nodes.
@@ -42,8 +47,14 @@ pub fn may_stop(pods: &[usize], platform: &Platform, waivers: Waivers) -> Verdic
     if open.iter().any(|hazard| hazard.danger != Danger::OnlyCopy) {
         return Verdict::Risk(open);
     }
-    if let Some(node) = pods.iter().map(|pod| &platform.nodes[*pod]).find(|node| node.recovers_logs) {
+    let nodes = || pods.iter().map(|pod| &platform.nodes[*pod]);
+    if let Some(node) = nodes().find(|node| node.recovers_logs && !(waivers.recovery)(node)) {
         return Verdict::Wait(format!("{} recovers its logs", node.name));
+    }
+    if let Some((name, reason)) = nodes().find_map(|node| Some((&node.name, node.unknown_recovery.as_ref()?)))
+        && !waivers.unknown
+    {
+        return Verdict::Unknown(format!("it is unknown whether {name} recovers its logs: {reason}"));
     }
     let is_needed = |node: &Node| !platform.serves_nothing(node) && !(waivers.need)(node);
     let serving = Vec::from_iter(pods.iter().copied().filter(|pod| is_needed(&platform.nodes[*pod])));
@@ -51,76 +62,6 @@ pub fn may_stop(pods: &[usize], platform: &Platform, waivers: Waivers) -> Verdic
         Verdict::Yes if !open.is_empty() => Verdict::Risk(open),
         verdict => verdict,
     }
-}
-
-/// Returns what the stop of these pods would lose, whether or not Kafka can spare them.
-pub fn hazards(pods: &[usize], platform: &Platform) -> Vec<Hazard> {
-    let mut found = Vec::new();
-    for &pod in pods {
-        let node = &platform.nodes[pod];
-        let is_idle = platform.serves_nothing(node);
-        found.extend(node.hazards.iter().filter(|hazard| !(is_idle && hazard.danger.is_at_start())).cloned());
-        if node.has_ephemeral_data {
-            found.extend(erased_partitions(pod, platform));
-            found.extend(erased_metadata(node, platform));
-        }
-    }
-    found
-}
-
-fn only_copy(node: &Node, content: &str, advice: String) -> Option<Hazard> {
-    let text = format!("{} has an ephemeral disk {content}, which a restart erases", node.name);
-    Some(Hazard { danger: Danger::OnlyCopy, text, advice })
-}
-
-fn erased_partitions(pod: usize, platform: &Platform) -> Option<Hazard> {
-    let node = &platform.nodes[pod];
-    let unknown = |reason: &str| only_copy(node, "that may have the only copy of some partitions", reason.to_owned());
-    match &platform.partitions {
-        Partitions::Unknown(reason) if node.is_broker => unknown(reason),
-        Partitions::AllInSync if node.is_broker => unknown("the brokers do not name all their partitions"),
-        _ => {
-            let is_alone = |partition: &&Partition| {
-                partition.replicas.contains(&pod) && remaining(partition, &[pod], platform) == 0
-            };
-            let names = Vec::from_iter(platform.listed().iter().filter(is_alone).map(|partition| &*partition.name));
-            if names.is_empty() {
-                return None;
-            }
-            only_copy(node, "with the only copy of some partitions", format!("these are {}", first_names(&names)))
-        }
-    }
-}
-
-fn erased_metadata(node: &Node, platform: &Platform) -> Option<Hazard> {
-    let has_copy = platform.members(node.quorum?).any(|other| other.name != node.name && is_voting(other));
-    if has_copy || node.is_unasked() {
-        return None;
-    }
-    only_copy(node, "that may have the only copy of the metadata", "no other voter has caught up".to_owned())
-}
-
-fn first_names(names: &[&str]) -> String {
-    const MOST: usize = 3;
-    match names.len() {
-        0..=MOST => names.join(", "),
-        count => format!("{} and {} more", names[..MOST].join(", "), count - MOST),
-    }
-}
-
-/// Counts the in-sync replicas that go on serving. Kafka takes some seconds to drop a dead broker from an ISR.
-fn remaining(partition: &Partition, pods: &[usize], platform: &Platform) -> usize {
-    let others = partition.in_sync.iter().filter(|replica| !pods.contains(replica));
-    // Only the ISR speaks for a broker outside the platform.
-    others
-        .filter(|replica| {
-            platform.nodes.get(**replica).is_none_or(|node| node.serves_partitions() && !node.is_stopping)
-        })
-        .count()
-}
-
-fn is_voting(node: &Node) -> bool {
-    !node.is_stopping && (node.vote() == Some(Vote::CaughtUp) || node.is_unasked() && node.is_ready)
 }
 
 /// Whether the others can do without pods that serve.
@@ -136,6 +77,7 @@ impl Question<'_> {
             self.drains(),
             self.quorum(Quorum::ZooKeeper),
             self.quorum(Quorum::Kraft),
+            self.handover(),
             self.partitions(),
             self.clients(),
         ];
@@ -180,14 +122,18 @@ impl Question<'_> {
             [voter] => voter,
             [first, second, ..] => return Verdict::Wait(format!("{} and {} are both voters", first.name, second.name)),
         };
-        let title = if quorum == Quorum::Kraft { "the quorum" } else { "ZooKeeper" };
-        let members = self.platform.members(quorum);
+        let (members, leadership) = (self.platform.members(quorum), self.platform.leadership(quorum));
         let is_unseen = |node: &Node| node.is_unasked() || self.trusts_probes && node.silence().is_some();
-        let absent = Vec::from_iter(self.others().filter(|other| is_member(other) && !is_voting(other)));
+        let absent = Vec::from_iter(self.others().filter(|other| is_member(other) && !other.is_voting()));
+        let others = members.clone().count() - 1;
+        let has_spare = others - absent.len() >= others.min(self.platform.majority(quorum));
+        if leadership.is_seen() && has_spare && !members.clone().any(Node::is_unasked) {
+            return Verdict::Yes;
+        }
         if members.clone().any(is_unseen) {
-            // Without the leader's offset, nobody is known to have caught up.
-            let knows_leader = members.clone().any(|member| member.is_leader);
-            let is_out = |other: &&&Node| !is_unseen(other) && (knows_leader || other.vote() != Some(Vote::Behind));
+            // Without the leader's offset, a follower may only seem to be behind.
+            let knows_offset = matches!(leadership, Leadership::Claimed(_));
+            let is_out = |other: &&&Node| !is_unseen(other) && (knows_offset || other.vote() != Some(Vote::Behind));
             return match absent.iter().find(is_out) {
                 Some(other) => match other.silence() {
                     Some(reason) => Verdict::Unknown(reason),
@@ -196,12 +142,7 @@ impl Question<'_> {
                 None => self.by_probes(is_member),
             };
         }
-        let others = members.clone().count() - 1;
-        let needed = others.min(members.clone().filter(is_voter).count() / 2 + 1);
-        let has_leader = members.clone().any(|member| member.is_leader);
-        if has_leader && others - absent.len() >= needed {
-            return Verdict::Yes;
-        }
+        let (title, has_leader) = (quorum.title(), leadership.is_seen());
         let silence = absent.iter().find_map(|other| other.silence());
         match (silence.or(if has_leader { None } else { voter.silence() }), absent.first()) {
             (Some(reason), _) => Verdict::Unknown(reason),
@@ -212,13 +153,22 @@ impl Question<'_> {
         }
     }
 
+    /// Without a controller, a broker can neither hand over its partitions nor start again.
+    fn handover(&self) -> Verdict {
+        let refusal = |broker: &Node| match self.platform.controller(broker.metadata()) {
+            Leadership::Lacking(reason) => {
+                Some(Verdict::Wait(format!("{reason}, so no partition could get a new leader")))
+            }
+            Leadership::Unknown(reason) if !self.trusts_probes => Some(Verdict::Unknown(reason)),
+            _ => None,
+        };
+        self.stopping().filter(|node| node.may_serve_partitions()).find_map(refusal).unwrap_or(Verdict::Yes)
+    }
+
     fn partitions(&self) -> Verdict {
         let brokers = Vec::from_iter(self.stopping().filter(|node| node.may_serve_partitions()));
         if brokers.is_empty() {
             return Verdict::Yes;
-        }
-        if self.platform.lacks_controller {
-            return Verdict::Wait("no controller is active, so no partition could get a new leader".to_owned());
         }
         let verdict = match &self.platform.partitions {
             Partitions::Listed(partitions) => self.in_sync_replicas(partitions),
@@ -250,7 +200,7 @@ impl Question<'_> {
                 return Verdict::Wait(format!("{} would lose two replicas", partition.name));
             }
             let needed = partition.min_in_sync.max(1).min(partition.replicas.len() - 1);
-            let left = remaining(partition, self.pods, self.platform);
+            let left = self.platform.remaining(partition, self.pods);
             if !partition.in_sync.contains(pod) || left >= needed {
                 continue;
             }

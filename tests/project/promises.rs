@@ -1,4 +1,4 @@
-//! Each sentence of `docs/concepts/changes.md` names the tests that hold it, in a comment.
+//! Each sentence of `docs/concepts/changes.md` and `roller.md` names the tests that hold it, in a comment.
 
 use std::fs;
 use std::path::Path;
@@ -25,7 +25,9 @@ fn is_test(name: &str) -> bool {
     }
     if let Some(case) = name.strip_prefix("proof::real::") {
         let file = case.split("::").next().unwrap();
-        return has(format!("proof/real/cases/{file}.rs"), &format!("\"{case}\""));
+        return [".rs", "/mod.rs"]
+            .iter()
+            .any(|end| has(format!("proof/real/cases/{file}{end}"), &format!("\"{case}\"")));
     }
     let Some((module, function)) = name.rsplit_once("::") else { return false };
     let (folder, mark) = match module.split_once("::") {
@@ -64,8 +66,9 @@ fn faults(page: &str) -> Vec<String> {
 
 #[test]
 fn each_sentence_names_a_test() {
-    let page = fs::read_to_string(project("docs/concepts/changes.md")).unwrap();
-    assert_eq!(faults(&page), Vec::<String>::new());
+    for page in ["docs/concepts/changes.md", "docs/concepts/roller.md"] {
+        assert_eq!(faults(&fs::read_to_string(project(page)).unwrap()), Vec::<String>::new(), "{page}");
+    }
 }
 
 #[test]

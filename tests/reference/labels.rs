@@ -116,6 +116,11 @@ const ANNOTATIONS: &[Entry] = &[
         "The [hold](../concepts/roller.md#the-hold), as JSON: `format` 1, and the update strategies `wanted` and `held`.",
     ],
     [
+        "cpgen.dev/stopped-pods",
+        "StatefulSets, while a pod that cpgen has stopped is not back",
+        "[What a roll remembers](../concepts/roller.md#if-a-pod-does-not-come-back), as JSON: `format` 1, and the state of these `pods` before their stop.",
+    ],
+    [
         "cpgen.dev/stop-at",
         "pods, during `cpgen uninstall`",
         "When they stop. It makes the kubelet fetch their ConfigMap.",

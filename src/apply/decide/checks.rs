@@ -7,27 +7,29 @@
 use std::collections::{BTreeSet, HashMap};
 
 use kube_verdict::diff::Diff;
-use kube_verdict::source::counted;
 use serde_json::Value;
 
 use super::admission::{self, PodSet};
 use super::downgrade::Downgrade;
 use super::objections::Situation;
+use super::preview;
 use super::protocol::{Lowering, lowerings};
-use super::rolling::{hazard_objection, restarted};
+use super::rolling::{objection_beyond, restarted};
 use crate::apply::look::Snapshot;
 use crate::apply::look::facts::{Facts, is_url};
 use crate::apply::look::inventory::{carried, claims_by_pod, is_node_set, values_of};
-use crate::apply::{Error, Result, shortened};
+use crate::apply::{Error, Result};
 use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
+use crate::change::subject::Erased;
 use crate::cluster::{ObjectRef, Outline};
 use crate::manifest::Object;
 use crate::observe::live::Workload;
+use crate::observe::roll::state_topics;
 use crate::observe::{Depth, Sight, pod};
 use crate::overview::{DEFAULT, PULL_KEY, Requirement, referenced};
 use crate::plan::format::Action;
-use crate::roller::{self, Danger, Hazard, Quorum, Verdict, Waivers, may_stop};
+use crate::roller::{Danger, Hazard};
 
 #[derive(Clone, Default)]
 pub struct Checks {
@@ -43,8 +45,8 @@ pub struct Checks {
     is_repetition: bool,
     /// True if the user shall hear of the partitions that cannot spare a broker.
     warns_of_outage: bool,
-    /// True if the manifests show already that the restart erases the only copy of something.
-    knows_only_copy: bool,
+    /// The only copies that the risks of the change have named already.
+    named_losses: Vec<Erased>,
     pub downgrades: Vec<Downgrade>,
     pub lowerings: Vec<Lowering>,
     /// For each state that the run leads to, the workloads whose pods change on the way there.
@@ -60,6 +62,8 @@ pub struct StoppingPod {
     /// What it needs in order to start again.
     required: Vec<Requirement>,
     is_node: bool,
+    /// True for Schema Registry and Connect.
+    keeps_state: bool,
 }
 
 #[derive(Default)]
@@ -88,6 +92,7 @@ impl StoppingPod {
             is_of_deployment: live["kind"] == "Deployment",
             has_claims: !claims.is_empty(),
             required: required.clone(),
+            keeps_state: state_topics::keeps_state(live),
             is_node: manifest.map_or(is_node_set(live), |manifest| is_node_set(&manifest.value)),
         };
         claims_by_pod(live).into_iter().map(pod).collect()
@@ -114,8 +119,9 @@ impl Checks {
 
     /// Returns the checks before these pods stop. `diff` has the risks of that.
     pub fn before_stopping(stopping: Vec<StoppingPod>, diff: &Diff) -> Checks {
-        let knows_only_copy = diff.risks.iter().any(|risk| RiskName::ONLY_COPY == *risk.rule);
-        Checks { stopping, knows_only_copy, warns_of_outage: true, ..Checks::default() }
+        let erasures = diff.risks.iter().filter(|risk| RiskName::ONLY_COPY == *risk.rule);
+        let named_losses = erasures.filter_map(|risk| Erased::named_in(&risk.sentence)).collect();
+        Checks { stopping, named_losses, warns_of_outage: true, ..Checks::default() }
     }
 
     /// Returns the checks before a sync of `wanted`. It may bring Secrets with it, so these are not checked.
@@ -193,9 +199,17 @@ impl Checks {
 
     /// Returns how closely the pods that stop have to be read.
     pub fn depth(&self) -> Option<Depth> {
-        let asks_kafka = !self.is_repetition && self.stopping.iter().any(|pod| pod.is_node);
-        let has_claims = self.stopping.iter().any(|pod| pod.has_claims);
-        if asks_kafka { Some(Depth::Pods) } else { has_claims.then_some(Depth::Lists) }
+        if !self.is_repetition && self.stopping.iter().any(|pod| pod.keeps_state) {
+            Some(Depth::Clients)
+        } else if !self.is_repetition && self.stops_nodes() {
+            Some(Depth::Pods)
+        } else {
+            self.stopping.iter().any(|pod| pod.has_claims).then_some(Depth::Lists)
+        }
+    }
+
+    pub fn stops_nodes(&self) -> bool {
+        self.stopping.iter().any(|pod| pod.is_node)
     }
 
     /// The error is a refusal that no acceptance lifts.
@@ -273,59 +287,26 @@ impl Checks {
 
     /// Returns the objection to a hazard, unless the manifests have shown it already.
     pub fn objection(&self, hazard: &Hazard) -> Option<Objection> {
-        (hazard.danger != Danger::OnlyCopy || !self.knows_only_copy).then(|| hazard_objection(hazard))
+        objection_beyond(hazard, &self.named_losses)
     }
 
-    /// Shows beforehand what the roller would say now. It decides again before each pod.
     fn judge_stops(&self, sight: &Sight, findings: &mut Findings) {
         let platform = &sight.platform;
         let stops =
             |node: &usize| sight.pod(*node).is_some_and(|pod| self.stopping.iter().any(|stopping| stopping.is(pod)));
         let nodes = Vec::from_iter((0..platform.nodes.len()).filter(stops));
         let has_asked_kafka = self.depth() > Some(Depth::Lists);
-        let mut hazards = roller::hazards(&nodes, platform);
+        let mut hazards = preview::lasting_hazards(&nodes, platform);
         hazards.retain(|hazard| has_asked_kafka || hazard.danger != Danger::OnlyCopy);
         findings.objections.extend(hazards.iter().filter_map(|hazard| self.objection(hazard)));
         findings
             .notes
             .extend(sight.unread().map(|why| format!("not checked: the PVCs of the pods that restart, because {why}")));
-        if !has_asked_kafka || !self.warns_of_outage {
-            return;
+        if has_asked_kafka {
+            findings.notes.extend(nodes.iter().filter_map(|node| preview::unchecked_state(*node, sight)));
         }
-        if let Some(reason) = platform.unasked().or(sight.unread_pods()) {
-            findings.notes.push(format!(
-                "not checked: whether Kafka can spare each pod, because {reason}; probes and hooks decide"
-            ));
-        }
-        let is_repair = |node: &usize| platform.serves_nothing(&platform.nodes[*node]);
-        let obstacle = |node: &usize| match may_stop(&[*node], platform, Waivers::NONE) {
-            Verdict::Wait(reason) | Verdict::Unknown(reason) => Some(reason),
-            Verdict::Yes | Verdict::Risk(_) => None,
-        };
-        if let Some(reason) = nodes.iter().find_map(obstacle) {
-            let repair = if nodes.iter().any(is_repair) { "pods that serve nothing go first, and " } else { "" };
-            findings.notes.push(format!("note: {repair}a pod stays while Kafka needs it; now, {reason}"));
-        }
-        let interrupted = platform.listed().iter().filter(|partition| {
-            partition.has_no_spare() && partition.in_sync.iter().any(|replica| nodes.contains(replica))
-        });
-        let (single, at_min_isr): (Vec<_>, Vec<_>) = interrupted.partition(|partition| partition.replicas.len() == 1);
-        for (partitions, effect) in
-            [(single, "with one replica will be offline"), (at_min_isr, "at min ISR will refuse writes with acks=all")]
-        {
-            let names = Vec::from_iter(partitions.iter().map(|partition| &partition.name));
-            if !names.is_empty() {
-                let count = counted(names.len(), "partition");
-                findings
-                    .notes
-                    .push(format!("warning: while a broker restarts, {count} {effect}: {}", shortened(&names)));
-            }
-        }
-        for (quorum, title) in [(Quorum::Kraft, "controller"), (Quorum::ZooKeeper, "ZooKeeper server")] {
-            let members = platform.nodes.iter().filter(|node| node.quorum == Some(quorum)).count();
-            if members < 3 && nodes.iter().any(|node| platform.nodes[*node].quorum == Some(quorum)) {
-                findings.notes.push(format!("warning: while a {title} restarts, a quorum of {members} has no leader"));
-            }
+        if has_asked_kafka && self.warns_of_outage && self.stops_nodes() {
+            findings.notes.extend(preview::notes(&nodes, sight));
         }
     }
 }

@@ -17,6 +17,7 @@ mod description;
 mod downgrade;
 mod interference;
 mod objections;
+mod preview;
 mod protocol;
 mod pvcs;
 mod quota;

@@ -4,13 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kube_verdict::diff::{Diff, Id, Status};
 use kube_verdict::pod::items;
+use kube_verdict::source::excerpt;
 use serde_json::Value;
 
 use super::objections::Situation;
 use crate::apply::look::Snapshot;
 use crate::apply::look::inventory::{is_node_set, label, values_of};
+use crate::apply::shortened;
 use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
+use crate::change::subject::Erased;
 use crate::cluster::ObjectRef;
 use crate::manifest::Object;
 use crate::observe::live::{Workload, uid};
@@ -18,7 +21,7 @@ use crate::observe::roll::hold::{self, Hold};
 use crate::observe::{Sight, pod, roll};
 use crate::plan::format::Action;
 use crate::plan::of_id;
-use crate::roller::{Danger, Goal, Hazard, Platform, Roll, Verdict, Waivers, may_stop};
+use crate::roller::{Danger, Goal, Hazard, Loss, Platform, Quorum, Roll, Verdict, Waivers, erasure_sentence, may_stop};
 
 /// The pods of one roll.
 pub enum Targets {
@@ -187,15 +190,44 @@ pub fn hazard_objection(hazard: &Hazard) -> Objection {
         Danger::TerminatingPvc => RiskName::TERMINATING_PVC,
         Danger::MissingPvc => RiskName::MISSING_PVC,
         Danger::OnlyCopy => RiskName::ONLY_COPY,
+        Danger::UncheckedCopy => RiskName::UNCHECKED_STOP,
         Danger::Quota => RiskName::REFUSED_POD,
         Danger::Certificate => RiskName::UNHEALTHY,
     };
     Objection::new(risk, &hazard.text).with_advice(&hazard.advice)
 }
 
+/// Returns the objection to that part of a hazard which no risk of the change has `named` already.
+pub fn objection_beyond(hazard: &Hazard, named: &[Erased]) -> Option<Objection> {
+    let has_named_all_with =
+        |replicas: usize| named.iter().any(|one| matches!(one, Erased::TopicsUpTo(most) if replicas <= *most));
+    match &hazard.loss {
+        Some(Loss::Metadata(Quorum::Kraft)) if named.contains(&Erased::KraftMetadata) => None,
+        Some(Loss::Metadata(Quorum::ZooKeeper)) if named.contains(&Erased::ZooKeeperData) => None,
+        Some(Loss::AnyPartition { brokers }) if has_named_all_with(*brokers) => None,
+        Some(Loss::Topics { pod, topics }) => {
+            let others = topics.iter().filter(|(topic, replicas)| {
+                !has_named_all_with(**replicas) && !named.contains(&Erased::Topic(excerpt(topic).to_string()))
+            });
+            let others = Vec::from_iter(others.map(|(topic, _)| topic.as_str()));
+            let sentence =
+                |topics: String| erasure_sentence(pod, &format!("with the only copy of partitions of {topics}"));
+            // The key covers all names, also those that the line leaves out.
+            let mut objection = Objection::new(RiskName::ONLY_COPY, sentence(others.join(", ")));
+            objection.text = sentence(shortened(&others));
+            (!others.is_empty()).then(|| objection.with_advice(&hazard.advice).with_released_sentence(&hazard.text))
+        }
+        _ => Some(hazard_objection(hazard)),
+    }
+}
+
 /// The reason is no part of the sentence, because the key of an acceptance must outlast it.
 pub fn need_objection(pod: &str) -> Objection {
     Objection::new(RiskName::NEEDED_POD, format!("{pod} would stop although the other pods cannot do without it"))
+}
+
+pub fn recovery_objection(pod: &str) -> Objection {
+    Objection::new(RiskName::STALLED_RECOVERY, format!("{pod} would stop during a log recovery that makes no progress"))
 }
 
 pub fn unknown_objection() -> Objection {

@@ -151,8 +151,8 @@ fn way_back(stage: &StageRun, is_runner: bool) -> Option<String> {
         _ if stage.is_rollback || stage.no_return.is_some() => None,
         _ if is_runner => Some("revert the commit".to_owned()),
         Some(progress) if progress.can_roll_back && stage.values_before != stage.values_after => {
-            progress.undo().map(|undo| format!("stop this run, and run `{undo}`"))
+            progress.undo().map(|undo| format!("run `{undo}`"))
         }
-        _ => Some("stop this run, and apply the earlier values".to_owned()),
+        _ => Some("apply the earlier values".to_owned()),
     }
 }

@@ -8,6 +8,7 @@ mod headway;
 mod pods;
 mod resize;
 mod roll;
+mod stall;
 mod wait;
 
 use std::cell::{Cell, RefCell};
@@ -28,7 +29,7 @@ use crate::cluster::{self, ApplyMode, Attempt, Cascade, ErrorKind, ObjectRef, Pa
 use crate::manifest::runs_on_change;
 use crate::observe::history::Outcome;
 use crate::observe::live::{Job, uid};
-use crate::observe::roll::hold;
+use crate::observe::roll::{hold, stopped};
 use crate::plan::overlay;
 use roll::Rolling;
 use wait::Waiter;
@@ -74,7 +75,11 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
     }
 
     pub fn run(&mut self, decision: &Decision) -> Result<()> {
-        let waiter = Waiter { session: self.session, way_back: Cell::new(decision.way_back.as_deref()) };
+        let waiter = Waiter {
+            session: self.session,
+            way_back: decision.way_back.as_deref(),
+            has_noted_crashes: Cell::new(false),
+        };
         for step in &decision.steps {
             match gate(step) {
                 Some(gate) => self.pass(gate)?,
@@ -216,7 +221,12 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             if attempt == Attempt::Repeated {
                 self.pass(Gate::Restarts)?;
             }
-            Ok(cluster.kubectl.patch(&cluster.namespace, set, &Patch::Merge(patch.clone()))?)
+            let mut patch = patch.clone();
+            // What an ended roll has noted says nothing about this change.
+            if !cluster.get(std::slice::from_ref(set))?.iter().any(hold::is_held) {
+                patch["metadata"]["annotations"][stopped::ANNOTATION] = Value::Null;
+            }
+            Ok(cluster.kubectl.patch(&cluster.namespace, set, &Patch::Merge(patch))?)
         })
     }
 

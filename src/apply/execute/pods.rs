@@ -46,6 +46,8 @@ pub struct Stopper<'s> {
     may_delete: bool,
     /// The UID of the pod whose eviction was refused last.
     refused_uid: String,
+    /// True while the next pod is accepted as `needed-pod`, which the platform's own budget must not undo.
+    pub overrules_budget: bool,
 }
 
 #[derive(Default)]
@@ -71,7 +73,14 @@ pub fn pods_by_selector(cluster: &Connection, workload: &Value) -> Result<Vec<Va
 
 impl<'s> Stopper<'s> {
     pub fn new(session: &'s Session, targets: &'s Targets) -> Stopper<'s> {
-        Stopper { session, targets, may_evict: true, may_delete: true, refused_uid: String::new() }
+        Stopper {
+            session,
+            targets,
+            may_evict: true,
+            may_delete: true,
+            refused_uid: String::new(),
+            overrules_budget: false,
+        }
     }
 
     pub fn may_delete(&self) -> bool {
@@ -175,8 +184,8 @@ impl<'s> Stopper<'s> {
         }
     }
 
-    /// `None` if the pod is to be deleted instead. A budget holds a restart back. It never holds an apply back, as it would not
-    /// hold Kubernetes' own rolling update: there, a refusal only causes another look, which shows a drain.
+    /// `None` if the pod is to be deleted instead. A budget holds a restart back, unless it is overruled. It never holds an apply back,
+    /// as it would not hold Kubernetes' own rolling update: there, a refusal only causes another look, which shows a drain.
     fn evict(&mut self, pod: &Value, sight: &Sight) -> Result<Option<Try>> {
         let Session { cluster, console, .. } = self.session;
         let (name, is_restart) = (pod::name(pod), matches!(self.targets, Targets::Pods(_)));
@@ -203,7 +212,8 @@ impl<'s> Stopper<'s> {
         if !self.may_evict && roll::covering(budgets, pod).all(|budget| budget["status"]["disruptionsAllowed"] != 0) {
             return Ok(None);
         }
-        if !is_restart && self.refused_uid == uid(pod) {
+        let is_overruled = self.overrules_budget && roll::spent_foreign_budget(&sight.observation, pod).is_none();
+        if (!is_restart || is_overruled) && self.refused_uid == uid(pod) {
             return Ok(None);
         }
         uid(pod).clone_into(&mut self.refused_uid);

@@ -1,8 +1,8 @@
 //! Carries out a [`Roll`]. Each turn:
 //!
 //! 1. While a replaced pod is not Ready, only that pod is read. Asking Kafka takes several calls.
-//! 2. It looks at the platform, and the roller decides.
-//! 3. Before pods stop, the run passes its gate, and sees that no pod has changed since the look.
+//! 2. It looks at the platform, and the roller decides. If that takes a tool in a broker, and the tool is not due, it decides nothing.
+//! 3. Before pods stop, the run notes them for later runs, passes its gate, and sees that no pod has changed since the look.
 //!
 //! No timer stops a pod. A wait ends the run, and names the acceptance that would lead on. At the end, the preferred leaders are elected.
 
@@ -14,21 +14,23 @@ use serde_json::Value;
 use super::headway::Headway;
 use super::pods::{Stopper, pods_by_selector};
 use super::wait::{FOLLOW, Look, RAREST, Turn, Waiter, short};
+use super::{mark, stall};
 use crate::apply::approval::Approval;
 use crate::apply::decide::Checks;
-use crate::apply::decide::rolling::{Targets, need_objection, unknown_objection};
+use crate::apply::decide::rolling::{Targets, need_objection, recovery_objection, unknown_objection};
 use crate::apply::look::inventory::label;
 use crate::apply::look::trials::is_final_refusal;
 use crate::apply::session::Session;
 use crate::apply::{Error, Result, listed};
+use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
 use crate::cluster::ObjectRef;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::live::{Workload, uid};
-use crate::observe::roll::{self, hold};
+use crate::observe::roll::{self, hold, stopped};
 use crate::observe::rollout::Rollout;
 use crate::observe::{self, Depth, Fact, Sight, pod};
-use crate::roller::{self, Goal, Hazard, Obstacle, Pause, Roll, Verdict, Waivers, may_stop};
+use crate::roller::{self, Goal, Hazard, Node, Obstacle, Pause, Platform, Roll, Verdict, Waivers, may_stop};
 
 /// The least time between two looks at Kafka. No watch reports a change of an ISR.
 const AGAIN: Duration = Duration::from_secs(3);
@@ -36,6 +38,21 @@ const AGAIN: Duration = Duration::from_secs(3);
 const SLOW_START: Duration = Duration::from_secs(75);
 /// How long it waits for an unknown fact, for a renewed certificate, and before it uses the acceptance of a needed pod.
 const PATIENCE: Duration = Duration::from_secs(180);
+
+/// Spaces out the starts of Kafka's tools during a wait, because each costs a sick cluster a JVM in one of its brokers.
+#[derive(Default)]
+struct Backoff {
+    /// It begins at zero, because a refused eviction or a plan's Job needs a second look at once.
+    interval: Duration,
+    due: Duration,
+}
+
+impl Backoff {
+    fn note_start(&mut self, now: Duration) {
+        self.due = now + self.interval;
+        self.interval = (self.interval * 2).clamp(Duration::from_secs(20), RAREST);
+    }
+}
 
 /// What a roll needs from the executor.
 pub trait Gates {
@@ -76,6 +93,8 @@ struct Progress {
     /// It grows with each progress.
     steps: u64,
     last_step: Duration,
+    last_turn: Duration,
+    tools: Backoff,
     unknown_since: Option<Duration>,
     done: u64,
     total: u64,
@@ -130,14 +149,33 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
             self.progress.explanation.clear();
         }
         let is_stale = session.begin_look();
-        let Some(sight) = self.look()? else { return Ok(Some(AGAIN / 3)) };
+        let Some(mut sight) = self.look()? else { return Ok(Some(AGAIN / 3)) };
+        let mut again = Some((stalled / 4).clamp(AGAIN, FOLLOW));
+        if sight.lacks_isrs() {
+            // The first overdue turn uses the acceptances, and the last one decides what the error offers.
+            let is_decisive = has_waited(PATIENCE) && !self.goal.is_overdue || stalled >= options.idle_timeout;
+            if turn.waited < self.progress.tools.due && !is_decisive {
+                return Ok(again);
+            }
+            self.progress.tools.note_start(turn.waited);
+            sight.add_isrs(cluster.kubectl);
+        }
+        if self.sight.is_none() && self.roll.batches == 0 {
+            self.roll.away = stopped::recalled(&sight);
+        }
         // An explanation may just have found progress.
         let is_overdue =
             has_waited(PATIENCE) && self.roll.batches as u64 + self.progress.headway.steps == self.progress.steps;
-        let mut again = Some((stalled / 4).clamp(AGAIN, FOLLOW));
-        (self.pause, self.awaited) = (None, Vec::new());
+        let has_paused = self.pause.take().is_some();
+        self.awaited.clear();
         self.progress.reason.clear();
-        match self.decide(&sight, turn, is_overdue) {
+        let decision = self.decide(&sight, turn, is_overdue);
+        if !matches!(decision, roller::Turn::Stop(_)) {
+            self.remember(&self.roll, &sight)?;
+        } else if has_paused {
+            self.progress.tools = Backoff::default();
+        }
+        match decision {
             roller::Turn::Complete => again = None,
             roller::Turn::Stop(nodes) => {
                 self.stop(&nodes, &sight, gates, &is_stale)?;
@@ -157,7 +195,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
                 (self.progress.reason, self.pause) = (pause.reason.clone(), Some(pause));
             }
         }
-        if sight.platform.nodes.is_empty() && self.roll.batches > 0 {
+        if sight.observation.objects.is_empty() && self.roll.batches > 0 {
             return Err(Error::Stopped(format!("somebody has removed the platform {}", cluster.platform)));
         }
         self.sight = Some(sight);
@@ -183,7 +221,8 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         if !sets.iter().all(is_observed) {
             return Ok(None);
         }
-        let sight = Sight::read(cluster.kubectl, &cluster.namespace, &cluster.platform, &sets, Depth::Clients)?;
+        let sight =
+            Sight::without_tools(cluster.kubectl, &cluster.namespace, &cluster.platform, &sets, Depth::Clients)?;
         if let Some(reason) = sight.unread_pods() {
             return Err(Error::Stopped(format!("no further pod stops, because the pods cannot be read: {reason}")));
         }
@@ -199,6 +238,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
 
     fn decide(&mut self, sight: &Sight, turn: Turn, is_overdue: bool) -> roller::Turn {
         self.goal = self.targets.goal(sight, &self.roll, self.stopper.may_delete());
+        (self.goal.is_overdue, self.goal.has_way_back) = (is_overdue, self.waiter.way_back.is_some());
         self.goal.batch = self.batch_size(sight);
         let (outdated, renewed) = (self.goal.outdated.len() as u64, self.goal.renewed.len() as u64);
         let is_back = |node: &&usize| sight.platform.nodes[**node].is_up();
@@ -208,13 +248,9 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         if let Some(estimate) = self.progress.headway.gauge("pods".to_owned(), left, 1, turn.waited) {
             self.progress.estimate = estimate;
         }
-        let approval = self.approval.borrow();
-        let waivers = Waivers {
-            hazard: &|hazard| self.checks.objection(hazard).is_none_or(|objection| approval.covers(&objection)),
-            unknown: approval.covers(&unknown_objection()),
-            need: &|node| is_overdue && approval.covers(&need_objection(&node.name)),
-        };
-        self.roll.turn(&sight.platform, &self.goal, waivers, turn.waited)
+        self.progress.last_turn = turn.waited;
+        let Rolling { roll, goal, approval, checks, .. } = self;
+        with_waivers(&approval.borrow(), checks, goal, |waivers| roll.turn(&sight.platform, goal, waivers, turn.waited))
     }
 
     /// Returns the size that the values ask for, or else says why pods go one at a time.
@@ -244,32 +280,60 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
     ) -> Result<()> {
         let (platform, first) = (&sight.platform, &sight.platform.nodes[nodes[0]]);
         let is_vetted = self.vetted_uid.take().is_some_and(|uid| uid == first.uid);
-        let despite_hazards = Waivers { hazard: &|_| true, ..Waivers::NONE };
-        let despite_unknown = Waivers { unknown: true, ..despite_hazards };
-        let waived = match (may_stop(nodes, platform, despite_hazards), may_stop(nodes, platform, despite_unknown)) {
-            (Verdict::Yes | Verdict::Risk(_), _) => None,
-            (_, Verdict::Wait(reason)) => Some(need_objection(&first.name).with_advice(reason)),
-            (Verdict::Wait(reason) | Verdict::Unknown(reason), _) => Some(unknown_objection().with_advice(reason)),
-        };
-        let is_waived = |risk: RiskName| waived.as_ref().is_some_and(|objection| objection.risk == risk);
+        let waived = self.waived(nodes, platform);
+        let is_waived = |risk: RiskName| waived.iter().any(|objection| objection.risk == risk);
         // The Job can take minutes, so another look follows it.
         if !is_vetted && !is_waived(RiskName::NEEDED_POD) && !platform.serves_nothing(first) && gates.run_job()? {
             self.vetted_uid = Some(first.uid.clone());
             return Ok(());
         }
         self.object(&roller::hazards(nodes, platform))?;
-        self.approval.borrow_mut().object_late(waived.as_slice())?;
+        self.approval.borrow_mut().object_late(&waived)?;
+        let mut intended = self.roll.clone();
+        intended.note_stop(nodes, platform);
+        self.remember(&intended, sight)?;
         gates.pass(&Vec::from_iter(nodes.iter().filter_map(|node| sight.pod(*node))))?;
         let needs_hooks = !is_vetted && (platform.unasked().is_some() || is_waived(RiskName::UNCHECKED_STOP));
+        self.stopper.overrules_budget =
+            self.goal.is_overdue && self.approval.borrow().covers(&need_objection(&first.name));
         let outcome = self.stopper.stop(nodes, sight, needs_hooks, is_stale)?;
         self.progress.reason = outcome.obstacle;
         if !outcome.stopped.is_empty() {
+            self.progress.tools = Backoff::default();
             self.roll.note_stop(&outcome.stopped, platform);
             if !platform.serves_nothing(first) {
                 self.await_nodes(&outcome.stopped, sight);
             }
             let names = Vec::from_iter(outcome.stopped.iter().map(|node| &platform.nodes[*node].name));
             self.progress.reason = format!("waiting for {}", listed(&names));
+        }
+        Ok(())
+    }
+
+    /// Returns the objections without whose acceptance these nodes would not stop.
+    fn waived(&self, nodes: &[usize], platform: &Platform) -> Vec<Objection> {
+        let recovering = nodes.iter().map(|node| &platform.nodes[*node]).filter(|node| node.recovers_logs);
+        let need = |node: &Node| self.roll.is_written_off(node, platform);
+        let by_facts = Waivers { hazard: &|_| true, recovery: &|_| true, need: &need, unknown: false };
+        let by_probes = Waivers { unknown: true, ..by_facts };
+        let objection = match (may_stop(nodes, platform, by_facts), may_stop(nodes, platform, by_probes)) {
+            (Verdict::Yes | Verdict::Risk(_), _) => None,
+            (_, Verdict::Wait(reason)) => Some(need_objection(&platform.nodes[nodes[0]].name).with_advice(reason)),
+            (Verdict::Wait(reason) | Verdict::Unknown(reason), _) => Some(unknown_objection().with_advice(reason)),
+        };
+        recovering.map(|node| recovery_objection(&node.name)).chain(objection).collect()
+    }
+
+    /// Stores which pods are away, for the next run.
+    fn remember(&self, roll: &Roll, Sight { observation, platform }: &Sight) -> Result<()> {
+        for set in observation.objects.iter().filter(|object| object["kind"] == "StatefulSet") {
+            let mut away = roll.away.clone();
+            away.retain(|name, _| {
+                platform.find(name).is_some_and(|node| platform.nodes[node].workload == pod::name(set))
+            });
+            if away != stopped::of_set(set) {
+                mark(self.waiter.session, &ObjectRef::of(set), &stopped::patch(away))?;
+            }
         }
         Ok(())
     }
@@ -345,41 +409,27 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
 
     /// Returns the error that ends a wait.
     fn stall(&self, waited: Duration) -> Error {
-        let Session { cluster, options, .. } = self.waiter.session;
-        let objection = self.pause.as_ref().zip(self.sight.as_ref()).and_then(|(pause, sight)| match pause.obstacle {
-            Obstacle::Need(node) => Some(need_objection(&sight.platform.nodes[node].name)),
-            Obstacle::Unknown => Some(unknown_objection()),
-            Obstacle::Firm => None,
-        });
-        let way_on = objection.map(|objection| {
-            format!(
-                ". Otherwise {}; {}",
-                objection.text,
-                self.approval.borrow().way_on(std::slice::from_ref(&objection))
-            )
-        });
-        Error::Stopped(format!(
-            "no progress for {} s, so no further pod stops{}{}. Repair what `cpgen status {} -n {}` shows, and {}{}",
-            waited.as_secs(),
-            if self.why().is_empty() { "" } else { ": " },
-            self.why().trim_end_matches('.'),
-            cluster.platform,
-            cluster.namespace,
-            options.repeat(),
-            way_on.unwrap_or_default()
-        ))
+        let Rolling { waiter, roll, goal, checks, targets, .. } = self;
+        let (approval, mut ways_on) = (&self.approval.borrow(), Vec::new());
+        if let (Some(pause), Some(sight)) = (&self.pause, &self.sight) {
+            let now = self.progress.last_turn;
+            let offer = with_waivers(approval, checks, goal, |waivers| roll.offer(&sight.platform, goal, waivers, now));
+            ways_on.extend(stall::way_back(pause, sight, roll, targets, waiter));
+            ways_on.extend(stall::acceptances(&offer, sight, targets, checks, approval));
+        }
+        stall::error(waiter.session, waited, self.why(), &ways_on)
     }
 
     /// Kafka would do this by itself within `leader.imbalance.check.interval.seconds`, so a failure is only a note.
     fn restore_leaders(&self) -> Result<()> {
         let session @ Session { cluster, console, .. } = self.waiter.session;
-        let Some(Sight { observation, platform }) = &self.sight else { return Ok(()) };
+        let Some(sight @ Sight { platform, .. }) = &self.sight else { return Ok(()) };
         let has_brokers = self.goal.renewed.iter().any(|node| platform.nodes[*node].is_broker);
-        if !has_brokers || observe::displaced_leaders(observation) == 0 {
+        if !has_brokers || observe::displaced_leaders(sight) == 0 {
             return Ok(());
         }
         session.confirm_lock()?;
-        match observe::elect_leaders(cluster.kubectl, observation) {
+        match observe::elect_leaders(cluster.kubectl, sight) {
             Fact::Known(false) => {}
             Fact::Known(true) => console.say("  the preferred leaders are elected"),
             Fact::Unknown(reason) => console.say(format!(
@@ -388,4 +438,14 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         }
         Ok(())
     }
+}
+
+/// Calls `work` with what the user has accepted.
+fn with_waivers<T>(approval: &Approval, checks: &Checks, goal: &Goal, work: impl FnOnce(Waivers) -> T) -> T {
+    work(Waivers {
+        hazard: &|hazard| checks.objection(hazard).is_none_or(|objection| approval.covers(&objection)),
+        unknown: approval.covers(&unknown_objection()),
+        need: &|node| goal.is_overdue && approval.covers(&need_objection(&node.name)),
+        recovery: &|node| goal.is_overdue && approval.covers(&recovery_objection(&node.name)),
+    })
 }

@@ -56,8 +56,9 @@ pub struct Turn {
 
 pub struct Waiter<'w> {
     pub session: &'w Session<'w>,
-    /// How the user undoes the change. It is said once, when pods keep crashing.
-    pub way_back: Cell<Option<&'w str>>,
+    /// How the user undoes the change.
+    pub way_back: Option<&'w str>,
+    pub has_noted_crashes: Cell<bool>,
 }
 
 impl Waiter<'_> {
@@ -265,8 +266,12 @@ impl Waiter<'_> {
 
     pub fn note_crashes(&self, object: &Value, pods: &[Value]) {
         let keeps_crashing = object["kind"] != "Job" && pods_of(object, pods).into_iter().any(has_crashed);
-        if keeps_crashing && let Some(way) = self.way_back.take() {
-            self.session.console.say(format!("  {} keeps crashing; to go back, {way}", ObjectRef::of(object)));
+        if keeps_crashing
+            && let Some(way) = self.way_back
+            && !self.has_noted_crashes.replace(true)
+        {
+            let first = if self.session.options.is_runner { "" } else { "stop this run, and " };
+            self.session.console.say(format!("  {} keeps crashing; to go back, {first}{way}", ObjectRef::of(object)));
         }
     }
 

@@ -98,7 +98,7 @@ fn wait(look: impl Fn() -> cluster::Result<Vec<Health>>, timeout: Duration) -> c
 /// Returns what `--wait` still waits for. A missing right does not come by waiting.
 fn obstacle(platform: &Health) -> Option<String> {
     let problem = platform.findings.problems.first().map(|problem| problem.headline());
-    let gap = || platform.findings.unknown.iter().find(|gap| !gap.is_refusal()).map(|gap| gap.headline());
+    let gap = || platform.findings.unknown.iter().find(|gap| !gap.is_refusal).map(|gap| gap.headline());
     let rollout =
         || platform.components.iter().find_map(|set| Some(format!("{}: {}", set.name, set.rollout.as_ref()?)));
     let job = || Some(format!("Job {} runs", platform.jobs.known()?.running.first()?));

@@ -163,7 +163,7 @@ impl Screen {
             self.text.push('\n');
         }
         gaps.iter().take(MOST_PROBLEMS).for_each(|gap| self.paragraph("unknown: ", YELLOW, &gap.headline()));
-        if gaps.iter().any(Gap::is_refusal) {
+        if gaps.iter().any(|gap| gap.is_refusal) {
             self.paragraph("    fix: ", "", "Ask for the Role in cpgen's docs/reference/permissions.md.");
         }
     }

@@ -10,7 +10,7 @@ use super::{Findings, Kind, Problem};
 use crate::observe::log::Quote;
 use crate::observe::metrics::{CONNECTOR_STATE, Metrics, Sample, TASK_STATE};
 use crate::observe::source::Source;
-use crate::observe::{Fact, Observation, cause, log, pod};
+use crate::observe::{Fact, Observation, Reason, cause, log, pod};
 
 const WORKER: &str = "kafka_connect_connect_worker_metrics";
 const QUERY: &str = "ksql_ksql_metrics_ksql_queries";
@@ -94,20 +94,22 @@ fn readings<'o>(
     component: &'o str,
     is_complete: impl Fn(&Metrics) -> bool,
     findings: &mut Findings,
-) -> (Vec<(&'o Value, &'o Metrics)>, Option<String>) {
+) -> (Vec<(&'o Value, &'o Metrics)>, Option<Reason>) {
     let (mut known, mut reason) = (Vec::new(), None);
     for pod in pods_of(observation, component) {
         match observation.reading(pod).filter(|reading| is_complete(reading)) {
             Some(reading) => known.push((pod, reading)),
-            None if pod::is_ready(pod) => findings.gap(pod::name(pod), reason.insert(silence(observation, pod))),
+            None if pod::is_ready(pod) => {
+                findings.gap(pod::name(pod), reason.insert(silence(observation, pod::name(pod))))
+            }
             None => {}
         }
     }
-    let reason = reason.or(known.is_empty().then(|| "no pod is known to run".to_owned()));
+    let reason = reason.or(known.is_empty().then(|| Reason::Failed("no pod is known to run".to_owned())));
     (known, reason)
 }
 
-fn tally(total: usize, failed: BTreeSet<String>, reason: Option<String>) -> Fact<Tally> {
+fn tally(total: usize, failed: BTreeSet<String>, reason: Option<Reason>) -> Fact<Tally> {
     match reason {
         Some(reason) if failed.is_empty() => Fact::Unknown(reason),
         _ => Fact::Known(Tally { total: total.max(failed.len()), failed: failed.into_iter().collect() }),
@@ -206,9 +208,9 @@ pub fn mirrors(observation: &Observation, findings: &mut Findings) -> Vec<Mirror
                 let quote = observation.evidence.log(pod).and_then(|log| log.latest_after("Measuring fails: "));
                 let problem = Problem::new(Kind::MirrorUnreachable, &subject, "its lag cannot be measured");
                 findings.problem(with_logged(observation, pod, problem, quote).runbook("MirrorUnreachable"));
-                Fact::Unknown("its source or target does not answer".to_owned())
+                Fact::failed("its source or target does not answer")
             }
-            None => Fact::Unknown(silence(observation, pod)),
+            None => Fact::Unknown(silence(observation, pod::name(pod))),
         };
         if let Some(stall) = reading.and_then(|reading| reading.samples("cpgen_mirror_stalled_offset").first()) {
             let (partition, cause) = (stall.label("partition"), stall.label("cause"));

@@ -10,6 +10,7 @@ use super::kafka::Kafka;
 use super::{Findings, Kind, Problem, drift};
 use crate::observe::limits::TRANSACTION_SECONDS;
 use crate::observe::read::watcher::{Found, Inspection};
+use crate::observe::roll::state_topics;
 use crate::observe::source::Source;
 use crate::observe::{Fact, Observation, pod};
 
@@ -19,9 +20,6 @@ const NO_WATCHER: &str = "no watcher runs; `provisioning.watcher.always` starts 
 
 /// Below so many bytes a second, a move hardly keeps up with the writes.
 const SLOWEST_THROTTLE: u64 = 100 * 1024;
-
-/// An inspection may have listed the topics so long before its end.
-const INSPECTION_SECONDS: i64 = 30;
 
 pub fn judge(observation: &Observation, inspections: &BTreeMap<String, Fact<Inspection>>, findings: &mut Findings) {
     if inspections.is_empty() {
@@ -74,13 +72,6 @@ pub fn source_of_settings(observation: &Observation) -> Source {
         .map_or(Source::current("Kafka's metadata"), Inspection::source)
 }
 
-/// True if a pod of the component has been Ready since before an inspection began.
-fn was_ready(observation: &Observation, component: &str, inspection_end: i64) -> bool {
-    let begin = inspection_end.saturating_sub(INSPECTION_SECONDS);
-    let mut ready = observation.servers().filter(|pod| pod::component(pod) == component && pod::is_ready(pod));
-    ready.any(|pod| pod::readiness_changed(pod).is_none_or(|since| since <= begin))
-}
-
 /// Returns a finding, and true if it is a problem. A newer watcher may have kinds that this cpgen lacks.
 fn worded(observation: &Observation, found: &Found, inspection: &Inspection) -> Option<(bool, Problem)> {
     let Found { r#type, name, text, .. } = found;
@@ -99,14 +90,11 @@ fn worded(observation: &Observation, found: &Found, inspection: &Inspection) -> 
     Some(match kind {
         Kind::DeclaredMissing if r#type == "user" => (true, drift("lacks its declared password or ACLs")),
         Kind::DeclaredMissing => (true, drift("declared, but missing")),
-        // Until the component has started, nobody has created its topics.
-        Kind::StateMissing if !was_ready(observation, r#type, inspection.time) => return None,
+        Kind::StateMissing if !state_topics::is_lost(observation, found, inspection) => return None,
         Kind::StateMissing => {
             let problem =
                 Problem::new(kind, &format!("topic {name}"), format!("missing, and {type} keeps its state there"));
-            let fix =
-                "The pods that run have the only copy. Export it through their REST API before any of them restarts.";
-            (true, problem.fix(fix).next(tool(observation, "kafka-topics", "--list")))
+            (true, problem.fix(state_topics::EXPORT).next(tool(observation, "kafka-topics", "--list")))
         }
         Kind::StateExpires => {
             let fix = "Set `cleanup.policy=compact` with `kafka-configs --alter`. Records that have expired are lost.";

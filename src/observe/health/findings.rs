@@ -4,9 +4,8 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::{Kind, Layer, listed};
-use crate::observe::read::REFUSAL;
 use crate::observe::source::Source;
-use crate::observe::{Fact, Observation, advice, cause, pod};
+use crate::observe::{Fact, Observation, Reason, advice, cause, pod};
 use crate::roller::{Danger, Hazard};
 
 #[derive(Debug, Default, Serialize)]
@@ -54,6 +53,9 @@ pub struct Problem {
 pub struct Gap {
     pub facts: Vec<String>,
     pub reason: String,
+    /// True if the user lacks a right.
+    #[serde(skip)]
+    pub is_refusal: bool,
 }
 
 impl Problem {
@@ -132,11 +134,6 @@ pub(super) fn reapplication(Observation { platform, namespace, .. }: &Observatio
 }
 
 impl Gap {
-    /// True if the user lacks a right.
-    pub fn is_refusal(&self) -> bool {
-        self.reason.starts_with(REFUSAL)
-    }
-
     /// Returns `FACTS: REASON`.
     pub fn headline(&self) -> String {
         format!("{}: {}", listed(&self.facts), self.reason)
@@ -173,7 +170,12 @@ impl Findings {
         workloads: impl IntoIterator<Item = &'w Value>,
         problem: Problem,
     ) {
-        let hazard = Hazard { danger, text: problem.headline(), advice: format!("{}. {}", problem.cause, problem.fix) };
+        let hazard = Hazard {
+            danger,
+            text: problem.headline(),
+            advice: format!("{}. {}", problem.cause, problem.fix),
+            loss: None,
+        };
         self.endangered.extend(workloads.into_iter().map(|workload| (pod::name(workload).to_owned(), hazard.clone())));
         self.problem(problem);
     }
@@ -188,17 +190,17 @@ impl Findings {
         if is_broken { self.problem(finding) } else { self.warning(finding) }
     }
 
-    pub(super) fn gap(&mut self, fact: impl Into<String>, reason: &str) {
+    pub(super) fn gap(&mut self, fact: impl Into<String>, reason: &Reason) {
         add_gap(&mut self.unknown, fact.into(), reason);
     }
 
     pub(super) fn skip(&mut self, check: &str, reason: &str) {
-        add_gap(&mut self.not_checked, check.to_owned(), reason);
+        add_gap(&mut self.not_checked, check.to_owned(), &Reason::RuledOut(reason.to_owned()));
     }
 
     /// Returns a fact, and notes it if it is unknown.
     pub(super) fn needed<T>(&mut self, name: &str, fact: Fact<T>) -> Fact<T> {
-        if let Some(reason) = fact.reason() {
+        if let Some(reason) = fact.why() {
             self.gap(name, reason);
         }
         fact
@@ -206,19 +208,19 @@ impl Findings {
 
     /// Returns a fact if it is known, and else notes that a check is not made.
     pub(super) fn wanted<'f, T>(&mut self, check: &str, fact: &'f Fact<T>) -> Option<&'f T> {
-        if let Some(reason) = fact.reason() {
-            self.skip(check, reason);
+        if let Some(reason) = fact.why() {
+            add_gap(&mut self.not_checked, check.to_owned(), reason);
         }
         fact.known()
     }
 }
 
-fn add_gap(gaps: &mut Vec<Gap>, fact: String, reason: &str) {
-    let reason = cause::shortened(reason);
+fn add_gap(gaps: &mut Vec<Gap>, fact: String, reason: &Reason) {
+    let (is_refusal, reason) = (matches!(reason, Reason::Forbidden(_)), cause::shortened(reason));
     match gaps.iter_mut().find(|gap| gap.reason == reason) {
         Some(gap) if gap.facts.contains(&fact) => {}
         Some(gap) => gap.facts.push(fact),
-        None => gaps.push(Gap { facts: vec![fact], reason }),
+        None => gaps.push(Gap { facts: vec![fact], reason, is_refusal }),
     }
 }
 

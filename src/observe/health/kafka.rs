@@ -6,11 +6,11 @@ use kube_verdict::source::counted;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::quorum::{Quorum, has_pods, silence};
+use super::quorum::{has_pods, silence};
 use super::{Findings, Kind, Layer, Problem, replicas};
-use crate::observe::metrics::{IS_ACTIVE, Metrics};
 use crate::observe::read::POD;
-use crate::observe::{Fact, Observation, pod};
+use crate::observe::{Fact, Observation, pod, roll};
+use crate::roller::Platform;
 
 pub(crate) const LOG_SIZE: &str = "kafka_log_log_size";
 pub(super) const OFFLINE_DISKS: &str = "kafka_log_logmanager_offlinelogdirectorycount";
@@ -19,6 +19,7 @@ pub(crate) const STATE: &str = "kafka_server_kafkaserver_brokerstate";
 pub(crate) const RECOVERY: u64 = 2;
 pub(crate) const RUNNING: u64 = 3;
 pub(crate) const LEADERS: &str = "kafka_server_replicamanager_leadercount";
+pub(crate) const UNDER_REPLICATED: &str = "kafka_server_replicamanager_underreplicatedpartitions";
 const LATE_TRANSACTIONS: &str = "kafka_server_replicamanager_partitionswithlatetransactionscount";
 const UNCLEANABLE: &str = "kafka_log_logcleanermanager_uncleanable_partitions_count";
 const DEAD_CLEANERS: &str = "kafka_log_logcleaner_deadthreadcount";
@@ -65,14 +66,14 @@ pub struct Setting {
 }
 
 /// Returns `None` if the platform has no brokers of its own.
-pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Findings) -> Option<Kafka> {
+pub fn of(observation: &Observation, platform: &Platform, findings: &mut Findings) -> Option<Kafka> {
     if !has_pods(observation, |pod| pod::component(pod) == "kafka") {
         return None;
     }
-    // A pool may have only the role of a controller.
-    let only_controls = |reading: &Metrics| reading.count(STATE).is_none() && reading.count(IS_ACTIVE).is_some();
-    let is_broker =
-        |pod: &&Value| pod::component(pod) == "kafka" && !observation.reading(pod).is_some_and(only_controls);
+    let is_broker = |pod: &&Value| {
+        pod::component(pod) == "kafka"
+            && platform.find(pod::name(pod)).is_some_and(|node| platform.nodes[node].is_broker)
+    };
     let pods: Vec<&Value> = observation.servers().filter(is_broker).collect();
     let brokers: Vec<Broker> = pods.iter().map(|pod| broker(observation, pod, findings)).collect();
     let down = pods.iter().filter(|pod| !observation.is_up(pod)).count();
@@ -83,25 +84,23 @@ pub fn of(observation: &Observation, quorum: Option<&Quorum>, findings: &mut Fin
         findings.of(Layer::Partitions);
     }
 
-    let leader = quorum.and_then(|quorum| observation.readings.get(quorum.leader.as_ref()?)?.known());
-    let of_leader = |name: &str| leader?.count(&format!("kafka_controller_kafkacontroller_{name}"));
+    let leader = platform.active_controller().leader();
+    let of_leader = |name: &str| roll::controller_count(observation, platform, name);
     let mut of_controller = |name: &str| match (of_leader(name), leader) {
         (Some(count), _) => Fact::Known(count),
-        (None, Some(_)) => {
-            findings.needed("partitions", Fact::Unknown("the controller does not report them".to_owned()))
-        }
-        (None, None) => Fact::Unknown("no controller is known to lead".to_owned()),
+        (None, Some(_)) => findings.needed("partitions", Fact::failed("the controller does not report them")),
+        (None, None) => Fact::failed("no controller is known to lead"),
     };
     let (partitions, offline) = (of_controller("globalpartitioncount"), of_controller("offlinepartitionscount"));
     let mut of_brokers = |name: &str| {
         let count = |pod: &Value| observation.reading(pod)?.count(&format!("kafka_server_replicamanager_{name}"));
         let counts: Vec<u64> = pods.iter().filter_map(|pod| count(pod)).collect();
         let silent: Vec<&&Value> = pods.iter().filter(|pod| observation.is_up(pod) && count(pod).is_none()).collect();
-        silent.iter().for_each(|pod| findings.gap(pod::name(pod), &silence(observation, pod)));
+        silent.iter().for_each(|pod| findings.gap(pod::name(pod), &silence(observation, pod::name(pod))));
         // What some brokers count is a problem, whatever the others would add.
         match (counts.iter().fold(0, |sum: u64, count| sum.saturating_add(*count)), silent.first()) {
-            (0, Some(pod)) => Fact::Unknown(silence(observation, pod)),
-            _ if counts.is_empty() => Fact::Unknown(unread.clone().unwrap_or("no broker runs".to_owned())),
+            (0, Some(pod)) => Fact::Unknown(silence(observation, pod::name(pod))),
+            _ if counts.is_empty() => unread.clone().map_or(Fact::failed("no broker runs"), Fact::Unknown),
             (sum, _) => Fact::Known(sum),
         }
     };
@@ -208,8 +207,8 @@ fn broker(observation: &Observation, pod: &Value, findings: &mut Findings) -> Br
             let partitions = reading.samples(LOG_SIZE).iter().filter(|log| log.label("topic") != "__cluster_metadata");
             Fact::Known(Load { bytes: partitions.map(|log| log.value).sum::<f64>() as u64, leaders })
         }
-        _ if pod::is_ready(pod) => Fact::Unknown(silence(observation, pod)),
-        _ => Fact::Unknown("it is down".to_owned()),
+        _ if pod::is_ready(pod) => Fact::Unknown(silence(observation, pod::name(pod))),
+        _ => Fact::failed("it is down"),
     };
     Broker { id: pod::node_id(pod), pod: name.to_owned(), is_down: load.known().is_none() && !pod::is_ready(pod), load }
 }

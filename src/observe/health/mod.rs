@@ -32,7 +32,7 @@ use serde::Serialize;
 
 use super::owner::{self, Owner};
 use super::source::Source;
-use super::{Fact, Observation, cause, record};
+use super::{Fact, Observation, cause, record, roll};
 use crate::roller::Hazard;
 pub use declared::Watch;
 pub use drift::Drift;
@@ -149,15 +149,16 @@ pub fn diagnose(observation: &Observation) -> Health {
     let [objects, metrics, files] = ["the API server", "the metrics of the pods", "the files in the pods"]
         .map(|name| move || Source::current(name));
     findings.seen_in(metrics());
-    let zookeeper = quorum::of_zookeeper(observation, findings.of(Layer::Quorum));
-    let quorum = quorum::of_controllers(observation, findings.of(Layer::Quorum));
+    let platform = &roll::platform(observation);
+    let zookeeper = quorum::of_zookeeper(observation, platform, findings.of(Layer::Quorum));
+    let quorum = quorum::of_controllers(observation, platform, findings.of(Layer::Quorum));
     storage::open_files(observation, findings.of(Layer::Nodes).seen_in(files()));
     let disks = storage::disks(observation, &mut findings);
     let certificates = storage::certificates(observation, findings.seen_in(files()));
     pods::judge(observation, findings.seen_in(objects()));
     let components = workloads::components(observation, &mut findings);
     findings.seen_in(metrics());
-    let kafka = kafka::of(observation, quorum.as_ref().and_then(Fact::known), findings.of(Layer::Partitions));
+    let kafka = kafka::of(observation, platform, findings.of(Layer::Partitions));
     let jobs = workloads::jobs(observation, findings.of(Layer::Clients).seen_in(objects()));
     let connectors = clients::connectors(observation, findings.seen_in(metrics()));
     let queries = clients::queries(observation, &mut findings);

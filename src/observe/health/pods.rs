@@ -11,7 +11,6 @@ use crate::manifest::json::text;
 use crate::observe::cause::{self, Trouble};
 use crate::observe::events::DELAY_SECONDS;
 use crate::observe::live::{Pod, Workload};
-use crate::observe::metrics::IS_ACTIVE;
 use crate::observe::rollout::pods_of;
 use crate::observe::source::{Source, span};
 use crate::observe::{Observation, advice, pod, probes, roll};
@@ -98,8 +97,8 @@ pub fn layer(pod: &Value, kind: Kind) -> Layer {
 pub fn unready(observation: &Observation, pod: &Value) -> Problem {
     let mut cause = observation.cause(pod);
     // Jolokia ends at SIGTERM, so the broker itself cannot say that it waits.
-    let leads = |node: &Value| observation.reading(node).and_then(|metrics| metrics.count(IS_ACTIVE)) == Some(1);
-    if cause::needs_approval(pod, &observation.evidence) && !observation.servers().any(leads) {
+    if cause::needs_approval(pod, &observation.evidence) && roll::platform(observation).active_controller().is_lacking()
+    {
         cause::AWAITS_CONTROLLER.clone_into(&mut cause.text);
     }
     let (kind, text, fix) = match cause.trouble {
@@ -112,7 +111,7 @@ pub fn unready(observation: &Observation, pod: &Value) -> Problem {
         }
         Trouble::Waits => (Kind::Waiting, "waits for other pods", ""),
         Trouble::NotReady => (Kind::NotReady, "not Ready", ""),
-        Trouble::Recovers if cause.text.starts_with(cause::UNKNOWN) => (
+        Trouble::StuckInRecovery => (
             Kind::LogRecovery,
             "is stuck in the recovery of its logs",
             "Look at its volume and its Kubernetes node for I/O that hangs. A restart would begin the recovery again.",

@@ -5,10 +5,11 @@ use serde_json::Value;
 
 use super::{Findings, Kind, Problem, listed};
 use crate::observe::limits::CONTROLLER_LAG_SECONDS;
-use crate::observe::metrics::{APPLY_LAG, IS_ACTIVE, IS_ZOOKEEPER_LEADER, RAFT_OFFSET, ZOOKEEPER_OFFSET};
+use crate::observe::metrics::{APPLY_LAG, RAFT_OFFSET, ZOOKEEPER_OFFSET};
 use crate::observe::read::POD;
-use crate::observe::rollout::pods_of;
-use crate::observe::{Fact, Observation, pod};
+use crate::observe::{Fact, Observation, Reason};
+use crate::roller::Quorum::{Kraft, ZooKeeper};
+use crate::roller::{Leadership, Node, Platform, Pulse, Vote};
 
 #[derive(Debug, Serialize)]
 pub struct Quorum {
@@ -21,65 +22,57 @@ pub struct Quorum {
     pub lag: Option<u64>,
 }
 
-/// One kind of quorum.
-struct Electorate {
+/// The nodes that can lead, and how `cpgen status` calls them.
+struct Electorate<'p> {
     subject: &'static str,
-    members: &'static str,
-    is_member: fn(&Value) -> bool,
-    is_leader: &'static str,
-    offset: &'static str,
-    /// False if one member is enough to lead.
-    needs_majority: bool,
+    noun: &'static str,
+    members: Vec<&'p Node>,
+    leadership: Leadership,
+    /// So many members have to run.
+    needed: usize,
 }
 
-pub fn of_zookeeper(observation: &Observation, findings: &mut Findings) -> Option<Fact<Quorum>> {
+fn count(observation: &Observation, node: &Node, series: &str) -> Option<u64> {
+    observation.readings.get(&node.name)?.known()?.count(series)
+}
+
+pub fn of_zookeeper(observation: &Observation, platform: &Platform, findings: &mut Findings) -> Option<Fact<Quorum>> {
     let ensemble = Electorate {
         subject: "ZooKeeper",
-        members: "servers",
-        is_member: |pod| pod::component(pod) == "zookeeper",
-        is_leader: IS_ZOOKEEPER_LEADER,
-        offset: ZOOKEEPER_OFFSET,
-        needs_majority: true,
+        noun: "servers",
+        members: platform.members(ZooKeeper).collect(),
+        leadership: platform.leadership(ZooKeeper),
+        needed: platform.majority(ZooKeeper),
     };
-    has_pods(observation, ensemble.is_member).then(|| elect(observation, &ensemble, 0, findings))
+    (!ensemble.members.is_empty()).then(|| describe(observation, platform, &ensemble, findings))
 }
 
 /// Returns the KRaft quorum, or the broker that is the controller of a cluster with ZooKeeper.
-pub fn of_controllers(observation: &Observation, findings: &mut Findings) -> Option<Fact<Quorum>> {
+pub fn of_controllers(observation: &Observation, platform: &Platform, findings: &mut Findings) -> Option<Fact<Quorum>> {
     let kraft = Electorate {
         subject: "quorum",
-        members: "controllers",
-        is_member: pod::is_controller,
-        is_leader: IS_ACTIVE,
-        offset: RAFT_OFFSET,
-        needs_majority: true,
+        noun: "controllers",
+        members: platform.members(Kraft).collect(),
+        leadership: platform.leadership(Kraft),
+        needed: platform.majority(Kraft),
     };
     // During a migration, either side may have the controller.
-    let is_active = |pod: &Value| observation.reading(pod).and_then(|reading| reading.count(IS_ACTIVE)) == Some(1);
-    let is_led_by_kraft = observation.servers().any(|pod| pod::is_controller(pod) && is_active(pod));
-    if has_pods(observation, pod::uses_zookeeper) && !is_led_by_kraft {
-        let is_member = pod::uses_zookeeper;
-        let brokers =
-            Electorate { subject: "controller", members: "brokers", is_member, needs_majority: false, ..kraft };
-        return Some(elect(observation, &brokers, 0, findings));
+    let members = Vec::from_iter(platform.nodes.iter().filter(|node| node.uses_zookeeper));
+    if !members.is_empty() && !kraft.leadership.is_seen() {
+        let leadership = platform.controller(ZooKeeper);
+        let brokers = Electorate { subject: "controller", noun: "brokers", members, leadership, needed: 1 };
+        return Some(describe(observation, platform, &brokers, findings));
     }
-    for pod in observation.servers().filter(|pod| pod::is_controller(pod) && is_led_by_kraft) {
-        let lag = observation.reading(pod).and_then(|reading| reading.count(APPLY_LAG));
-        if let Some(lag) =
-            lag.filter(|lag| *lag > CONTROLLER_LAG_SECONDS * 1000 && pod::is_ready(pod) && !is_active(pod))
-        {
-            // Without new records, as before metadata version 3.3, the age of the last one says nothing.
-            let offset = |pod: &Value| observation.reading(pod).and_then(|reading| reading.count(RAFT_OFFSET));
-            if observation.servers().filter(|pod| is_active(pod)).any(|leader| offset(leader) > offset(pod)) {
-                let text = format!("{} s behind the leader of the quorum", lag / 1000);
-                findings.problem(
-                    Problem::new(Kind::ControllerBehind, pod::name(pod), text).runbook("KafkaControllerBehind"),
-                );
-            }
+    for node in
+        kraft.members.iter().filter(|node| kraft.leadership.is_seen() && node.is_up() && node.is_out_of_quorum())
+    {
+        if let Some(lag) = count(observation, node, APPLY_LAG).filter(|lag| *lag > CONTROLLER_LAG_SECONDS * 1000) {
+            let text = format!("{} s behind the leader of the quorum", lag / 1000);
+            findings.problem(Problem::new(Kind::ControllerBehind, &node.name, text).runbook("KafkaControllerBehind"));
         }
     }
-    has_pods(observation, pod::is_kafka_node)
-        .then(|| elect(observation, &kraft, observation.voters.unwrap_or(0), findings))
+    let has_kafka = !kraft.members.is_empty() || platform.nodes.iter().any(|node| node.is_broker);
+    has_kafka.then(|| describe(observation, platform, &kraft, findings))
 }
 
 /// Returns a workload's template as a pod.
@@ -93,57 +86,54 @@ pub(super) fn has_pods(observation: &Observation, is_wanted: fn(&Value) -> bool)
 }
 
 /// Returns why a running pod has not reported a series.
-pub(super) fn silence(observation: &Observation, pod: &Value) -> String {
-    match observation.readings.get(pod::name(pod)) {
+pub(super) fn silence(observation: &Observation, pod: &str) -> Reason {
+    match observation.readings.get(pod) {
         Some(Fact::Unknown(reason)) => reason.clone(),
-        Some(Fact::Known(_)) => "its exporter does not serve the metrics that cpgen's rules define".to_owned(),
-        None => "its exporter is off".to_owned(),
+        Some(Fact::Known(_)) => {
+            Reason::RuledOut("its exporter does not serve the metrics that cpgen's rules define".to_owned())
+        }
+        None => Reason::RuledOut("its exporter is off".to_owned()),
     }
 }
 
-fn elect(
+fn describe(
     observation: &Observation,
+    platform: &Platform,
     electorate: &Electorate,
-    configured: usize,
     findings: &mut Findings,
 ) -> Fact<Quorum> {
+    const EXTERNAL: &str = "it is outside the platform";
     if let Some(reason) = observation.unread.get(POD) {
         return Fact::Unknown(reason.clone());
     }
-    let workloads = || observation.workloads().filter(|workload| (electorate.is_member)(template(workload)));
-    // During a takeover, a workload has pods of the chart too.
-    let is_taken_over = |pod: &Value| {
-        pod::component(pod).is_empty()
-            && workloads().any(|workload| !pods_of(workload, std::slice::from_ref(pod)).is_empty())
+    let Electorate { subject, noun, members, leadership, needed } = electorate;
+    let has_answered = |node: &Node| node.vote().is_some_and(|vote| vote != Vote::None || node.uses_zookeeper);
+    let may_run = |node: &Node| node.pulse == Pulse::Beats || !observation.frozen.contains(&node.name);
+    let (running, down): (Vec<&Node>, Vec<&Node>) =
+        members.iter().partition(|node| has_answered(node) || node.is_up() && may_run(node));
+    let unknown = Vec::from_iter(running.iter().filter(|node| !has_answered(node)));
+    unknown.iter().for_each(|node| findings.gap(&node.name, &silence(observation, &node.name)));
+    let are_running = format!("{} of {} {noun} run", running.len(), members.len());
+    let leader = match (leadership, unknown.first()) {
+        (Leadership::Claimed(leader) | Leadership::Witnessed(Some(leader)), _) => Some(&platform.nodes[*leader]),
+        (Leadership::Lacking(_), _) => None,
+        (Leadership::External, _) => {
+            findings.skip(&format!("the {subject}"), EXTERNAL);
+            return Fact::Unknown(Reason::RuledOut(EXTERNAL.to_owned()));
+        }
+        (_, Some(node)) => return Fact::Unknown(silence(observation, &node.name)),
+        (Leadership::Unknown(reason) | Leadership::Unasked(reason), None) => {
+            return findings.needed(subject, Fact::failed(reason));
+        }
+        (Leadership::Witnessed(None), None) => {
+            return findings.needed(subject, Fact::failed("its leader does not answer"));
+        }
     };
-    let pods: Vec<&Value> =
-        observation.servers().filter(|pod| (electorate.is_member)(pod) || is_taken_over(pod)).collect();
-    let replicas: u64 = workloads().filter_map(|workload| workload["spec"]["replicas"].as_u64()).sum();
-    let members = pods.len().max(replicas as usize).max(configured);
-    let count = |pod: &Value, series| observation.reading(pod)?.count(series);
-    let (answering, silent): (Vec<&Value>, Vec<&Value>) =
-        pods.iter().partition(|pod| count(pod, electorate.is_leader).is_some());
-    let (unknown, down): (Vec<&Value>, Vec<&Value>) = silent.iter().partition(|pod| observation.is_up(pod));
-    for pod in &unknown {
-        findings.gap(pod::name(pod), &silence(observation, pod));
-    }
-    let leaders = answering.iter().filter(|pod| count(pod, electorate.is_leader) == Some(1));
-    let leader = leaders.max_by_key(|pod| count(pod, electorate.offset));
-    let running = answering.len() + unknown.len();
-    let needed = if electorate.needs_majority { members / 2 + 1 } else { 1 };
-    if let (None, Some(pod), true) = (leader, unknown.first(), running >= needed) {
-        return Fact::Unknown(silence(observation, pod));
-    }
-    let lag = leader.and_then(|leader| {
-        let slowest = answering.iter().filter_map(|pod| count(pod, electorate.offset)).min()?;
-        Some(count(leader, electorate.offset)? - slowest)
-    });
-    let absent: Vec<String> = down.iter().map(|pod| pod::name(pod).to_owned()).collect();
-    let are_running = format!("{running} of {members} {} run", electorate.members);
     if leader.is_none() {
-        let problem =
-            Problem::new(Kind::QuorumLost, electorate.subject, "no leader, so topics and leaders cannot change");
-        let problem = match (running >= needed, absent.is_empty()) {
+        let has_pod = |name: &String| observation.servers().any(|pod| pod["metadata"]["name"] == *name);
+        let absent = Vec::from_iter(down.iter().map(|node| node.name.clone()).filter(has_pod));
+        let problem = Problem::new(Kind::QuorumLost, subject, "no leader, so topics and leaders cannot change");
+        let problem = match (running.len() >= *needed, absent.is_empty()) {
             (true, _) => problem.cause(&format!("{are_running}, but they have not elected a leader")),
             (false, true) => problem
                 .cause(&format!("{are_running}, but the quorum needs {needed}; the others have no pod"))
@@ -153,14 +143,21 @@ fn elect(
                 .fix("Bring these pods back. Do not delete their PVCs, which hold the metadata."),
         };
         findings.problem(problem.runbook("KafkaNoController"));
-    } else if pods.len().max(replicas as usize) < members {
-        let problem = Problem::new(Kind::MissingPods, electorate.subject, are_running);
+    } else if members.iter().any(|node| node.workload.is_empty()) {
         findings.problem(
-            problem
-                .cause("the nodes are configured with more controllers than there are pods")
+            Problem::new(Kind::MissingPods, subject, are_running)
+                .cause(&format!("the nodes are configured with more {noun} than there are pods"))
                 .fix("Apply the values again.")
                 .runbook("KafkaPodsMissing"),
         );
     }
-    Fact::Known(Quorum { leader: leader.map(|pod| pod::name(pod).to_owned()), running, members, lag })
+    let offset = |node: &Node| count(observation, node, RAFT_OFFSET).or(count(observation, node, ZOOKEEPER_OFFSET));
+    let slowest = running.iter().filter_map(|node| offset(node)).min();
+    let lag = leader.and_then(offset).zip(slowest).map(|(newest, slowest)| newest.saturating_sub(slowest));
+    Fact::Known(Quorum {
+        leader: leader.map(|node| node.name.clone()),
+        running: running.len(),
+        members: members.len(),
+        lag,
+    })
 }

@@ -15,7 +15,7 @@ use crate::observe::source::Source;
 use crate::observe::{Observation, pod};
 
 const SHORTAGES: [&str; 3] = [
-    "kafka_server_replicamanager_underreplicatedpartitions",
+    super::kafka::UNDER_REPLICATED,
     "kafka_server_replicamanager_underminisrpartitioncount",
     "kafka_controller_kafkacontroller_offlinepartitionscount",
 ];

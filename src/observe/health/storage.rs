@@ -14,7 +14,7 @@ use crate::observe::live::Pvc;
 use crate::observe::log::failure;
 use crate::observe::resize::Obstacle;
 use crate::observe::source::Source;
-use crate::observe::{Fact, Observation, advice, cause, pod};
+use crate::observe::{Fact, Observation, Reason, advice, cause, pod};
 
 const DAY: i64 = 86_400;
 
@@ -78,7 +78,7 @@ pub fn disks(observation: &Observation, findings: &mut Findings) -> Vec<Disk> {
             && lacks_disk
             && let Some(interior) = interior
         {
-            findings.gap("disk use", interior.reason().unwrap_or(&format!("`df` has failed in {name}")));
+            findings.gap("disk use", interior.why().unwrap_or(&Reason::Failed(format!("`df` has failed in {name}"))));
         }
         match measured {
             Some(measured) => disks.extend(measured.iter().map(|(volume, (used, available))| Disk {

@@ -87,9 +87,7 @@ pub fn awaited(log: &Log) -> Option<String> {
 pub fn recovery(log: &Log) -> Option<Quote> {
     let is_unclean =
         |line: &str| recovered_segment(line).is_some() || line.contains("no clean shutdown file was found");
-    let is_done =
-        |line: &str| line.contains(" logs in ") && line.contains("Loaded ") || line.contains("Logs loading complete");
-    if !log.text.lines().any(is_unclean) || log.text.lines().any(is_done) {
+    if !log.text.lines().any(is_unclean) || has_loaded_logs(log) {
         return None;
     }
     let is_step = |line: &str| is_unclean(line) || loaded(line).is_some() || line.contains("[LogLoader ");
@@ -99,6 +97,12 @@ pub fn recovery(log: &Log) -> Option<Quote> {
             format!("{done} of {all} partitions are done")
         });
     Some(Quote { text: format!("log recovery after an unclean shutdown: {progress}"), time })
+}
+
+pub fn has_loaded_logs(log: &Log) -> bool {
+    let is_done =
+        |line: &str| line.contains(" logs in ") && line.contains("Loaded ") || line.contains("Logs loading complete");
+    log.text.lines().any(is_done)
 }
 
 /// Returns the disk, and how many of how many logs it has loaded, for a line such as
@@ -111,7 +115,9 @@ pub fn loaded(line: &str) -> Option<(&str, (u64, u64))> {
 
 /// Returns what names the last segment that a node has begun to recover.
 pub fn recovered_segment(log: &str) -> Option<&str> {
-    log.lines().rev().find_map(|line| line.split_once("Recovering unflushed segment")?.1.split('"').next())
+    // Kafka recovers the last segment of its metadata log after a clean stop too.
+    let mut of_data = log.lines().rev().filter(|line| !line.contains("__cluster_metadata"));
+    of_data.find_map(|line| line.split_once("Recovering unflushed segment")?.1.split('"').next())
 }
 
 /// Returns the first difference that a drift report names, and the number of the others.

@@ -7,22 +7,19 @@ use serde_json::Value;
 use crate::observe::certificate::Certificate;
 use crate::observe::listener::Templates;
 use crate::observe::metrics::Metrics;
-use crate::observe::{Fact, Interior, Observation, OpenFiles, Stall, certificate, pod};
+use crate::observe::{Fact, Interior, Observation, OpenFiles, Reason, Stall, certificate, pod};
 
 /// The exit code of `timeout`.
 const TIMED_OUT: &str = "124";
 /// The exit code of `get` in survey.sh for a server that has started without its agents.
 const WITHOUT_AGENT: &str = "90";
-pub const LATE: &str = "it has not answered in time";
-pub const CLOSED: &str = "its port for metrics is closed";
-pub const NO_AGENT: &str = "its image has no Jolokia";
 
 /// Adds what a pod has answered to its tasks. Each task without an answer leaves an unknown fact.
 pub fn add(observation: &mut Observation, pod: &Value, tasks: &[String], output: &Fact<String>) {
     let fields: Vec<&str> = output.known().map_or(Vec::new(), |output| output.split('\0').collect());
-    let answers: BTreeMap<(&str, &str), Result<&str, String>> =
+    let answers: BTreeMap<(&str, &str), Result<&str, Reason>> =
         fields.chunks_exact(4).map(|answer| ((answer[0], answer[1]), result(answer[2], answer[3]))).collect();
-    let missing = || output.reason().map_or(format!("{} has not answered", pod::name(pod)), str::to_owned);
+    let missing = || output.why().cloned().unwrap_or(Reason::Failed(format!("{} has not answered", pod::name(pod))));
     let mut interior = Interior::default();
     for task in tasks {
         let mut words = task.split(' ');
@@ -51,13 +48,18 @@ pub fn add(observation: &mut Observation, pod: &Value, tasks: &[String], output:
                 .evidence
                 .holds
                 .extend(answer.ok().map(|why| (pod::name(pod).to_owned(), why.replace('\n', "; ")))),
-            "voters" => observation.voters = answer.ok().and_then(|count| count.trim().parse().ok()),
+            // After a change, one kubelet may have refreshed the file before another.
+            "voters" => observation.voters = observation.voters.max(count(answer)),
+            "ensemble" => observation.ensemble = observation.ensemble.max(count(answer)),
             "metadata" | "znodes" => observation.settings = fact(answer.map(settings)),
+            _ if !answers.is_empty() && !answers.contains_key(&(function, name)) => {
+                observation.readings.entry(name.to_owned()).or_insert_with(|| Fact::Unknown(missing()));
+            }
             _ => {
-                let is_silent = answer.as_ref().is_err_and(|reason| reason == LATE || answers.is_empty());
+                let is_late = answer == Err(Reason::Late);
                 let reading = fact(answer.and_then(|reply| reading(function, reply)));
                 let first = observation.readings.insert(name.to_owned(), reading);
-                if is_silent && first.is_some_and(|first| first.reason() == Some(LATE)) {
+                if first.is_some_and(|first| is_late || answers.is_empty() && first.why() == Some(&Reason::Late)) {
                     observation.frozen.insert(name.to_owned());
                 }
             }
@@ -68,7 +70,11 @@ pub fn add(observation: &mut Observation, pod: &Value, tasks: &[String], output:
     observation.interiors.insert(pod::name(pod).to_owned(), interior);
 }
 
-fn stall(answer: Result<&str, String>) -> Option<Stall> {
+fn count(answer: Result<&str, Reason>) -> Option<usize> {
+    answer.ok()?.trim().parse::<u8>().ok().map(usize::from)
+}
+
+fn stall(answer: Result<&str, Reason>) -> Option<Stall> {
     match answer.ok()? {
         "stopped" => Some(Stall::Stopped),
         "throttled" => Some(Stall::Throttled),
@@ -76,35 +82,34 @@ fn stall(answer: Result<&str, String>) -> Option<Stall> {
     }
 }
 
-fn fact<T>(result: Result<T, String>) -> Fact<T> {
+fn fact<T>(result: Result<T, Reason>) -> Fact<T> {
     result.map_or_else(Fact::Unknown, Fact::Known)
 }
 
-fn result<'t>(exit_code: &str, output: &'t str) -> Result<&'t str, String> {
+fn result<'t>(exit_code: &str, output: &'t str) -> Result<&'t str, Reason> {
     match exit_code {
         "0" => Ok(output),
-        WITHOUT_AGENT => Err(NO_AGENT.to_owned()),
-        TIMED_OUT => Err(LATE.to_owned()),
-        _ if output.contains("Connection refused") => Err(CLOSED.to_owned()),
-        _ => Err(output
-            .lines()
-            .last()
-            .and_then(|line| line.rsplit(": ").next())
-            .unwrap_or("reading has failed")
-            .to_owned()),
+        WITHOUT_AGENT => Err(Reason::RuledOut("its image has no Jolokia".to_owned())),
+        TIMED_OUT => Err(Reason::Late),
+        _ if output.contains("Connection refused") => Err(Reason::Closed),
+        _ => {
+            let error = output.lines().last().and_then(|line| line.rsplit(": ").next());
+            Err(Reason::Failed(error.unwrap_or("reading has failed").to_owned()))
+        }
     }
 }
 
-fn reading(function: &str, reply: &str) -> Result<Metrics, String> {
+fn reading(function: &str, reply: &str) -> Result<Metrics, Reason> {
     let first_line = reply.lines().next().unwrap_or_default();
     let is_success = first_line.split(' ').nth(1) == Some("200");
     let metrics = match function {
-        "zookeeper" => (!reply.is_empty()).then(|| Metrics::of_zookeeper(reply)),
+        "zookeeper" => (reply.contains("Mode: ") || reply.contains(" serving")).then(|| Metrics::of_zookeeper(reply)),
         "jolokia" => Metrics::of_jolokia(reply),
         "connect" if is_success => Metrics::of_connect(reply),
         _ => is_success.then(|| Metrics::of_exporter(reply)),
     };
-    metrics.ok_or_else(|| format!("its answer is not understood: `{}`", kube_verdict::source::excerpt(first_line)))
+    let quote = kube_verdict::source::excerpt(first_line);
+    metrics.ok_or_else(|| Reason::Failed(format!("its answer is not understood: `{quote}`")))
 }
 
 /// Reads the last line, so that the heading of `df` is skipped.
@@ -114,9 +119,9 @@ fn two_numbers(table: &str) -> Option<(u64, u64)> {
 }
 
 /// A chain ends with its first certificate that expires, and trust ends with its last CA. A file that is not PEM adds nothing.
-fn add_certificates(interior: &mut Interior, pod: &Value, key: &str, answer: Result<&str, String>) {
-    let all: Result<Vec<Certificate>, String> =
-        answer.and_then(|lines| certificate::parse(lines).ok_or("it is no valid certificate".to_owned()));
+fn add_certificates(interior: &mut Interior, pod: &Value, key: &str, answer: Result<&str, Reason>) {
+    let all: Result<Vec<Certificate>, Reason> = answer
+        .and_then(|lines| certificate::parse(lines).ok_or(Reason::Failed("it is no valid certificate".to_owned())));
     let is_trust = pod::certificates(pod).get(key).is_some_and(|file| file.is_trust);
     interior.contents.extend(all.iter().map(|all| (key.to_owned(), all.clone())));
     let ends = all.map(|all| all.into_iter().map(|one| one.not_after));

@@ -13,7 +13,7 @@ use crate::observe::live::{Job, Workload};
 use crate::observe::log::Log;
 use crate::observe::log::failure::LEAD_SECONDS;
 use crate::observe::rollout;
-use crate::observe::{Evidence, Fact, Observation, log, pod};
+use crate::observe::{Evidence, Fact, Observation, log, pod, recovery};
 use crate::passwords::scrub_messages;
 
 /// A broker with many partitions logs thousands of lines between its fatal error and its end.
@@ -60,6 +60,14 @@ pub fn add(kubectl: &dyn Kubectl, observation: &mut Observation) {
 
 fn running_log(pod: &Value) -> (&Value, LogSource<'_>) {
     (pod, LogSource { container: text(pod::main(pod), "/name"), is_previous: false })
+}
+
+/// Reads the current log of each broker that may recover its logs. [`add`] reads only a few, and prefers that of a crash.
+pub fn add_start_logs(kubectl: &dyn Kubectl, observation: &mut Observation) {
+    let is_open =
+        |pod: &&Value| recovery::is_possible(observation, pod) && recovery::current_log(observation, pod).is_none();
+    let sources = Vec::from_iter(observation.servers().filter(is_open).map(running_log));
+    observation.evidence.start_logs = logs(kubectl, &observation.namespace, &sources);
 }
 
 /// Adds the ISRs if advice depends on them. The brokers that are out of sync then try to reach the others, and their logs are read.
@@ -148,7 +156,7 @@ fn log_of(kubectl: &dyn Kubectl, request: Logs) -> Fact<Log> {
             // It deletes the log of one run as soon as the next has failed too.
             let other = kubectl.logs(&Logs { is_previous: !request.is_previous, ..request }).ok();
             let other = other.map(|text| Log::new(&text)).filter(log::has_fatal_error);
-            other.map_or(Fact::Unknown("the kubelet has deleted it".to_owned()), Fact::Known)
+            other.map_or(Fact::failed("the kubelet has deleted it"), Fact::Known)
         }
         Ok(text) => Fact::Known(Log::new(&text)),
         Err(error) => Fact::Unknown(why(&error)),

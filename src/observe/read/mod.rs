@@ -22,14 +22,13 @@ use time::OffsetDateTime;
 
 use super::health::Drift;
 use super::rollout::pods_of;
-use super::{Fact, Observation, pod, record, sidecar};
+use super::{Fact, Observation, Reason, pod, record, sidecar};
 use crate::cluster::{Error, ErrorKind, Kubectl, Listing, MOST_AT_ONCE, Query, Result, at_once, both};
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::live::Workload;
 use crate::passwords::scrub_messages;
 
-pub(super) use answers::{CLOSED, LATE, NO_AGENT};
 pub(crate) use evidence::{reason, warnings};
 pub(crate) use nodes::{BrokerProtocol, MetadataLevel, broker_protocols, metadata_level};
 pub(crate) use rolling::Sight;
@@ -41,7 +40,7 @@ const CONFIG_MAP: &str = "configmap";
 const LOCK: &str = "lease.coordination.k8s.io";
 
 /// How the reason begins if the user lacks a right.
-pub const REFUSAL: &str = "you may not";
+const REFUSAL: &str = "you may not";
 
 /// Which platforms are read, and how closely.
 #[derive(Clone, Copy, Default)]
@@ -223,11 +222,14 @@ fn add_unlabelled(kubectl: &dyn Kubectl, observation: &mut Observation) {
 }
 
 /// Returns the reason for an unknown fact. Of a refusal by RBAC, only the missing right is of interest.
-fn why(error: &Error) -> String {
+fn why(error: &Error) -> Reason {
+    if error.kind != ErrorKind::Forbidden {
+        return Reason::Failed(error.message.clone());
+    }
     let right = error.message.split_once("\" cannot ").and_then(|(_, rest)| rest.split(" in API group").next());
-    match right {
-        _ if error.kind != ErrorKind::Forbidden || error.message.starts_with(REFUSAL) => error.message.clone(),
+    Reason::Forbidden(match right {
+        _ if error.message.starts_with(REFUSAL) => error.message.clone(),
         Some(right) => format!("{REFUSAL} {}", right.replace("resource ", "").replace('"', "")),
         None => format!("{REFUSAL} make this request: {error}"),
-    }
+    })
 }

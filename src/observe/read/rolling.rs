@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::survey::ask;
-use super::{CLAIM, Depth, KINDS, POD, completed, list_around, tools, why};
+use super::{CLAIM, Depth, KINDS, POD, completed, evidence, list_around, tools, why};
 use crate::cluster::{ErrorKind, Kubectl, Listing, ObjectRef, Query, Result};
 use crate::model::component::zookeeper::CLIENT_PORT;
 use crate::model::resolved::PLATFORM_LABEL;
@@ -28,6 +28,21 @@ impl Sight {
         workloads: &[Value],
         depth: Depth,
     ) -> Result<Sight> {
+        let mut sight = Sight::without_tools(kubectl, namespace, name, workloads, depth)?;
+        if depth > Depth::Lists && sight.lacks_isrs() {
+            sight.add_isrs(kubectl);
+        }
+        Ok(sight)
+    }
+
+    /// Like [`Sight::read`], but it starts no JVM in a broker.
+    pub fn without_tools(
+        kubectl: &dyn Kubectl,
+        namespace: &str,
+        name: &str,
+        workloads: &[Value],
+        depth: Depth,
+    ) -> Result<Sight> {
         let Listing { mut objects, unread } =
             kubectl.list(&Query::new(Some(namespace), &KINDS).label(PLATFORM_LABEL, Some(name)))?;
         let listed = BTreeSet::from_iter(objects.iter().map(ObjectRef::of));
@@ -44,23 +59,28 @@ impl Sight {
         let mut observation = completed(kubectl, observation, depth, &|| &around);
         if depth > Depth::Lists {
             ask_foreign_zookeeper(kubectl, &mut observation);
+            evidence::add_start_logs(kubectl, &mut observation);
         }
         add_claims(kubectl, &mut observation)?;
-        let mut platform = roll::platform(&observation);
-        if depth > Depth::Lists && matches!(platform.partitions, Partitions::Unknown(_)) {
-            observation.assignments = tools::assignments(kubectl, &observation);
-            platform = roll::platform(&observation);
-        }
-        Ok(Sight { observation, platform })
+        Ok(Sight { platform: roll::platform(&observation), observation })
+    }
+
+    pub fn lacks_isrs(&self) -> bool {
+        matches!(self.platform.partitions, Partitions::Unknown(_))
+    }
+
+    pub fn add_isrs(&mut self, kubectl: &dyn Kubectl) {
+        self.observation.assignments = tools::assignments(kubectl, &self.observation);
+        self.platform = roll::platform(&self.observation);
     }
 
     /// Returns why the pods or their PVCs are not known.
     pub fn unread(&self) -> Option<&str> {
-        self.unread_pods().or(self.observation.unread.get(CLAIM).map(String::as_str))
+        self.unread_pods().or(self.observation.unread.get(CLAIM).map(|reason| &**reason))
     }
 
     pub fn unread_pods(&self) -> Option<&str> {
-        self.observation.unread.get(POD).map(String::as_str)
+        self.observation.unread.get(POD).map(|reason| &**reason)
     }
 
     /// Returns the pod of a node. `None` if it is missing.

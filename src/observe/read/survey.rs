@@ -19,7 +19,7 @@ use crate::manifest::json::text;
 use crate::observe::health::network::barriers;
 use crate::observe::health::storage::may_be_full;
 use crate::observe::live::Pod;
-use crate::observe::{Fact, Observation, pod};
+use crate::observe::{Fact, Observation, Reason, pod, roll};
 
 /// Longer than the script waits for a peer.
 const TIMEOUT: Duration = Duration::from_secs(20);
@@ -40,6 +40,9 @@ impl<'v> Round<'v> {
                 pod::certificates(pod).into_iter().map(|(key, file)| format!("certificate {key} {}", file.path));
             let optional = [
                 ("files -", pod::is_kafka_node(pod)),
+                ("voters -", pod::is_kafka_node(pod) && !pod::uses_zookeeper(pod)),
+                ("ensemble - zookeeper", pod::uses_zookeeper(pod)),
+                ("ensemble - members", pod::component(pod) == "zookeeper"),
                 ("hold -", pod::is_stopping(pod)),
                 ("refusals -", !pod::chains(pod).is_empty()),
             ];
@@ -91,9 +94,7 @@ fn first_round(running: &[Value], depth: Depth) -> Round<'_> {
     if let Some(node) = running.iter().find(|pod| pod::is_kafka_node(pod)) {
         // A watcher knows them from the Admin API.
         let has_watcher = depth >= Depth::Clients && running.iter().any(pod::is_watcher);
-        let tasks = round.enter(node);
-        tasks.extend((!has_watcher).then(|| settings(node, running)));
-        tasks.extend((!pod::uses_zookeeper(node)).then(|| "voters -".to_owned()));
+        round.enter(node).extend((!has_watcher).then(|| settings(node, running)));
     }
     let mut pools = BTreeSet::new();
     let ready_brokers = running.iter().filter(|pod| pod::component(pod) == "kafka" && pod::is_ready(pod));
@@ -175,11 +176,20 @@ fn second_round<'v>(observation: &Observation, running: &'v [Value]) -> Round<'v
     let mut round = Round::default();
     let has_failed = |pod: &Value| observation.interiors.get(pod::name(pod)).is_some_and(|seen| seen.known().is_none());
     let candidates = || running.iter().filter(|pod| !has_failed(pod));
-    let silent = candidates().filter(|pod| pod::is_ready(pod) && observation.reading(pod).is_none());
+    // The pod that has asked may be the one that is cut off.
+    let may_answer = |pod: &Value| {
+        let reason = observation.readings.get(pod::name(pod)).and_then(Fact::why);
+        pod::is_ready(pod) || roll::is_node(pod) && reason != Some(&Reason::Closed)
+    };
+    let silent = candidates().filter(|pod| observation.reading(pod).is_none() && may_answer(pod));
     for (pod, task) in silent.filter_map(|pod| Some((pod, question(pod, "127.0.0.1", true)?))).take(MOST_AT_ONCE) {
         round.enter(pod).push(task);
     }
-    let unreached = candidates().filter(|pod| observation.serves(pod) && observation.dials.has_failed_to_reach(pod));
+    let is_unreached = |pod: &Value| {
+        let lacks_any_sign = pod::is_kafka_node(pod) && observation.is_late(pod) && !observation.dials.has_reached(pod);
+        observation.dials.has_failed_to_reach(pod) || lacks_any_sign
+    };
+    let unreached = candidates().filter(|pod| observation.serves(pod) && is_unreached(pod));
     for pod in unreached.take(MOST_AT_ONCE) {
         round.enter(pod).extend(dials(pod, std::slice::from_ref(pod), &[]).into_iter().chain(["sockets -".to_owned()]));
     }
@@ -198,7 +208,6 @@ fn second_round<'v>(observation: &Observation, running: &'v [Value]) -> Round<'v
         && let Some(node) = other_node
     {
         round.enter(node).push(settings(node, running));
-        round.enter(node).extend(observation.voters.is_none().then(|| "voters -".to_owned()));
     }
     let barriers = observation.surroundings.iter().flat_map(|around| barriers(observation, around));
     for barrier in barriers.take(MOST_AT_ONCE) {
@@ -287,7 +296,7 @@ fn script(tasks: &[String]) -> String {
     compact(needed.map(|(_, text)| text).chain([include_str!("survey.sh")]))
 }
 
-/// Joins scripts without comments and indentation, because kubectl sends them in a URL.
+/// Joins scripts without comments and indentation, which no pod needs.
 pub(super) fn compact(scripts: impl IntoIterator<Item = &'static str>) -> String {
     let lines = scripts.into_iter().flat_map(str::lines).map(str::trim);
     lines.filter(|line| !line.is_empty() && !line.starts_with('#')).collect::<Vec<_>>().join("\n")

@@ -38,7 +38,7 @@ jolokia() {
     beans+=('controller:type=KafkaController' 'log:type=Log,name=LogEndOffset,topic=__cluster_metadata')
   [[ ${1%% *} != *b* ]] || beans+=('log:type=LogCleaner*,name=*ount')
   beans=("${beans[@]/%/,*/Value}")
-  [[ ${1%% *} != *c* ]] || beans+=('server:type=raft-metrics,*/current-state')
+  [[ ${1%% *} != *c* ]] || beans+=('server:type=raft-metrics,*/current-state,current-leader')
   beans=("${beans[@]/#//jolokia/read/kafka.}")
   get "${1#* }" "${beans[@]/%/?ignoreErrors=true}"
 }
@@ -58,6 +58,7 @@ files() {
 
 hold() { cat /tmp/hold; }
 voters() { wc -l </etc/cpgen/live/controllers || wc -l </etc/cpgen/live/members; } 2>/dev/null
+ensemble() { wc -l <"/etc/cpgen/live/$1"; }
 
 # The addresses that the brokers of this StatefulSet advertise, as `FILE PROPERTY=VALUE`.
 advertised() {

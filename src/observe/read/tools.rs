@@ -10,9 +10,9 @@ use serde_json::Value;
 
 use super::survey::compact;
 use crate::cluster::{Exec, Kubectl};
-use crate::observe::health::kafka::{LEADERS, RUNNING, STATE};
-use crate::observe::metrics::IS_ACTIVE;
-use crate::observe::{Fact, Observation, pod, roll};
+use crate::observe::health::kafka::{LEADERS, RUNNING, STATE, UNDER_REPLICATED};
+use crate::observe::{Fact, Observation, Sight, pod, roll};
+use crate::roller::{Leadership, Node};
 
 /// Longer than tool.sh lets a tool run.
 const TIMEOUT: Duration = Duration::from_secs(75);
@@ -22,7 +22,10 @@ const MOST_TRIES: usize = 2;
 #[derive(Clone, Debug)]
 pub(crate) struct Assignment {
     pub name: String,
+    pub leader: Option<u64>,
     pub replicas: Vec<u64>,
+    /// Those of the replicas that a move adds.
+    pub adding: Vec<u64>,
     /// Empty if it has no leader.
     pub in_sync: Vec<u64>,
     pub min_in_sync: usize,
@@ -37,34 +40,45 @@ fn exec(
 ) -> Fact<String> {
     let (namespace, pod, container) = (&observation.namespace, pod::name(node), pod::main(node)["name"].as_str());
     let output = kubectl.exec(&Exec { namespace, pod, container, script, arguments, timeout: TIMEOUT });
-    output.map_or_else(|error| Fact::Unknown(format!("{pod}: {}", super::why(&error))), Fact::Known)
+    output.map_or_else(|error| Fact::failed(format!("{pod}: {}", super::why(&error))), Fact::Known)
 }
 
-/// Runs a tool in one of the brokers that lead the most partitions. The metadata of a sick broker may be old.
-fn run(kubectl: &dyn Kubectl, observation: &Observation, arguments: &[&str]) -> Fact<String> {
+/// Runs a tool in a broker, and in a second one if `judge` cannot use its output. A broker that is cut off from its controller
+/// believes that all is well, so those come first that report a shortage.
+fn run<T>(
+    kubectl: &dyn Kubectl,
+    observation: &Observation,
+    arguments: &[&str],
+    judge: impl Fn(&str) -> Fact<T>,
+) -> Fact<T> {
     let count = |pod: &Value, series| observation.reading(pod)?.count(series);
     let serves = |pod: &&Value| count(pod, STATE) == Some(RUNNING) && !pod::is_stopping(pod);
     let mut brokers = Vec::from_iter(observation.servers().filter(serves));
-    brokers.sort_by_key(|broker| Reverse(count(broker, LEADERS)));
-    let mut output = Fact::Unknown("no broker answers".to_owned());
+    brokers.sort_by_key(|broker| Reverse((count(broker, UNDER_REPLICATED) > Some(0), count(broker, LEADERS))));
+    let mut result = Fact::failed("no broker answers");
     for broker in brokers.into_iter().take(MOST_TRIES) {
-        output = exec(kubectl, observation, broker, &compact([include_str!("tool.sh")]), arguments);
-        if output.known().is_some() {
+        result = match exec(kubectl, observation, broker, &compact([include_str!("tool.sh")]), arguments) {
+            Fact::Known(output) => judge(&output),
+            Fact::Unknown(reason) => Fact::Unknown(reason),
+        };
+        if result.known().is_some() {
             break;
         }
     }
-    output
+    result
 }
 
 pub(super) fn assignments(kubectl: &dyn Kubectl, observation: &Observation) -> Fact<Vec<Assignment>> {
-    if roll::platform(observation).lacks_controller {
-        return Fact::Unknown("no controller is active".to_owned());
+    let platform = roll::platform(observation);
+    // The tool would wait for a controller until its timeout.
+    let broker = platform.nodes.iter().find(|node| node.is_broker);
+    if let Some(Leadership::Lacking(reason)) = broker.map(|broker| platform.commitment(broker.metadata())) {
+        return Fact::failed(reason);
     }
-    match run(kubectl, observation, &["kafka-topics", "--command-config", "--describe"]).map(|text| parse(text)) {
-        Fact::Known(Some(assignments)) => Fact::Known(assignments),
-        Fact::Known(None) => Fact::Unknown("the output of kafka-topics is not understood".to_owned()),
-        Fact::Unknown(reason) => Fact::Unknown(reason),
-    }
+    run(kubectl, observation, &["kafka-topics", "--command-config", "--describe"], |output| match parse(output) {
+        Some(all) => roll::contradiction(&all, observation, &platform).map_or(Fact::Known(all), Fact::failed),
+        None => Fact::failed("the output of kafka-topics is not understood"),
+    })
 }
 
 /// The line of a topic comes before those of its partitions, and has each setting that is not Kafka's built-in default.
@@ -81,32 +95,29 @@ fn parse(description: &str) -> Option<Vec<Assignment>> {
         let ids = |name: &str| -> Option<Vec<u64>> {
             fields.get(name)?.split(',').filter(|id| !id.is_empty()).map(|id| id.parse().ok()).collect()
         };
-        let in_sync = if fields.get("Leader")?.parse::<u64>().is_ok() { ids("Isr")? } else { Vec::new() };
+        let (leader, adding) = (fields.get("Leader")?.parse().ok(), ids("Adding Replicas").unwrap_or_default());
+        let in_sync = if leader.is_some() { ids("Isr")? } else { Vec::new() };
         // Confluent's observers are not meant to be in sync.
         let (mut replicas, observers) = (ids("Replicas")?, ids("Observers").unwrap_or_default());
         replicas.retain(|id| in_sync.contains(id) || !observers.contains(id));
         let name = format!("{}-{}", fields.get("Topic")?, fields.get("Partition")?);
-        assignments.push(Assignment { name, replicas, in_sync, min_in_sync });
+        assignments.push(Assignment { name, leader, replicas, adding, in_sync, min_in_sync });
     }
     Some(assignments)
 }
 
 /// Returns the number of partitions whose leader is not their preferred replica.
-pub(crate) fn displaced_leaders(observation: &Observation) -> u64 {
-    let readings = observation.readings.values().filter_map(Fact::known);
-    let active = readings.filter(|reading| reading.count(IS_ACTIVE) == Some(1));
-    let counts = active.filter_map(|one| one.count("kafka_controller_kafkacontroller_preferredreplicaimbalancecount"));
-    counts.max().unwrap_or(0)
+pub(crate) fn displaced_leaders(sight: &Sight) -> u64 {
+    roll::controller_count(&sight.observation, &sight.platform, "preferredreplicaimbalancecount").unwrap_or(0)
 }
 
 /// Elects the preferred leaders. Returns false if the controller or the brokers have `auto.leader.rebalance.enable=false`.
-pub(crate) fn elect_leaders(kubectl: &dyn Kubectl, observation: &Observation) -> Fact<bool> {
+pub(crate) fn elect_leaders(kubectl: &dyn Kubectl, sight: &Sight) -> Fact<bool> {
     const SCRIPT: &str = "cat /tmp/{server,controller}.properties 2>/dev/null | \
                           while read -r line; do [[ $line != auto.leader.rebalance.enable=* ]] || echo \"$line\"; done";
-    let first_with = |series, value| {
-        observation.servers().find(|pod| observation.reading(pod).and_then(|one| one.count(series)) == Some(value))
-    };
-    for node in [first_with(IS_ACTIVE, 1), first_with(STATE, RUNNING)].into_iter().flatten() {
+    let Sight { observation, platform } = sight;
+    let nodes = [platform.active_controller().leader(), platform.nodes.iter().position(Node::serves_partitions)];
+    for node in nodes.into_iter().filter_map(|node| sight.pod(node?)) {
         match exec(kubectl, observation, node, SCRIPT, &[]) {
             Fact::Known(lines) if !lines.trim().to_lowercase().ends_with("enable=false") => {}
             answer => return answer.map(|_| false),
@@ -114,5 +125,5 @@ pub(crate) fn elect_leaders(kubectl: &dyn Kubectl, observation: &Observation) ->
     }
     let election =
         ["kafka-leader-election", "--admin.config", "--election-type", "preferred", "--all-topic-partitions"];
-    run(kubectl, observation, &election).map(|_| true)
+    run(kubectl, observation, &election, |_| Fact::Known(true))
 }

@@ -11,11 +11,13 @@ use super::survey::compact;
 use super::{at_once, why};
 use crate::cluster::{Exec, Kubectl};
 use crate::observe::source::Source;
-use crate::observe::{Fact, pod};
+use crate::observe::{Fact, Reason, pod};
 
 const FORMAT: u32 = 1;
 /// A watcher pauses for two minutes at most, and an inspection of an unreachable Kafka takes a while.
 const OLDEST_SECONDS: i64 = 600;
+/// The keys of `unchecked` that say that the watcher has not listed the topics.
+const TOPIC_CHECKS: [&str; 2] = ["Kafka against the values", "topic settings"];
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The result of one watcher's latest inspection.
@@ -44,6 +46,10 @@ pub struct Inspection {
 }
 
 impl Inspection {
+    pub fn why_topics_are_unchecked(&self) -> Option<&str> {
+        TOPIC_CHECKS.iter().find_map(|check| self.unchecked.get(*check)).map(String::as_str)
+    }
+
     pub fn source(&self) -> Source {
         Source { name: "the watcher's inspection".to_owned(), age_seconds: Some(self.age_seconds) }
     }
@@ -69,11 +75,9 @@ pub fn inspections(
     is_fresh: bool,
 ) -> BTreeMap<String, Fact<Inspection>> {
     let judged = |read: Published<Inspection>| match read {
-        Ok((_, inspection)) if inspection.format != FORMAT => {
-            Fact::Unknown("the watcher is of a newer cpgen".to_owned())
-        }
+        Ok((_, inspection)) if inspection.format != FORMAT => Fact::failed("the watcher is of a newer cpgen"),
         Ok((now, inspection)) if now.saturating_sub(inspection.time) > OLDEST_SECONDS => {
-            Fact::Unknown("the watcher has not inspected Kafka for ten minutes".to_owned())
+            Fact::failed("the watcher has not inspected Kafka for ten minutes")
         }
         Ok((now, inspection)) => {
             let age_seconds = now.saturating_sub(inspection.time).max(0).unsigned_abs();
@@ -89,14 +93,14 @@ pub fn inspections(
 pub(crate) fn topic_configs(kubectl: &dyn Kubectl, namespace: &str, pods: &[Value]) -> Fact<Value> {
     let read = published::<BTreeMap<String, Value>>(kubectl, namespace, pods, "cpgen-topics.json", true);
     if read.is_empty() {
-        return Fact::Unknown("no provisioning watcher runs".to_owned());
+        return Fact::failed("no provisioning watcher runs");
     }
-    let all: Result<Vec<_>, String> = read.into_iter().map(|(_, read)| read).collect();
+    let all: Result<Vec<_>, Reason> = read.into_iter().map(|(_, read)| read).collect();
     all.map_or_else(Fact::Unknown, |all| Fact::Known(all.into_iter().flat_map(|(_, topics)| topics).collect()))
 }
 
 /// The time in the pod of a watcher and its file, or why they are unknown.
-type Published<T> = Result<(i64, T), String>;
+type Published<T> = Result<(i64, T), Reason>;
 
 /// Returns a file of each watcher.
 fn published<T: DeserializeOwned + Send>(
@@ -109,7 +113,7 @@ fn published<T: DeserializeOwned + Send>(
     let script = compact([include_str!("watcher.sh")]);
     let read = |watcher: &Value| {
         if !pod::is_running(watcher) {
-            return Err("the watcher does not run".to_owned());
+            return Err(Reason::Failed("the watcher does not run".to_owned()));
         }
         let request = Exec {
             namespace,
@@ -121,10 +125,13 @@ fn published<T: DeserializeOwned + Send>(
         };
         let output = kubectl.exec(&request).map_err(|error| why(&error))?;
         if output.trim() == "none" {
-            return Err("the watcher is starting, or of cpgen 0.3 or older".to_owned());
+            return Err(Reason::Failed("the watcher is starting, or of cpgen 0.3 or older".to_owned()));
         }
         let parsed = |(time, content): (&str, &str)| Some((time.parse().ok()?, serde_json::from_str(content).ok()?));
-        output.split_once('\n').and_then(parsed).ok_or("the watcher's answer is not understood".to_owned())
+        output
+            .split_once('\n')
+            .and_then(parsed)
+            .ok_or(Reason::Failed("the watcher's answer is not understood".to_owned()))
     };
     let watchers = Vec::from_iter(pods.iter().filter(|pod| pod::is_watcher(pod) && pod::is_server(pod)));
     at_once(&watchers, |watcher| (pod::name(watcher).to_owned(), read(watcher)))

@@ -16,7 +16,7 @@ pub fn terminating(claim: &Value) -> Option<Hazard> {
             let patch = r#"'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'"#;
             format!("to keep the data, first run `kubectl patch pv {volume} -p {patch}`")
         });
-        Hazard { danger: Danger::TerminatingPvc, text, advice: advice.unwrap_or_default() }
+        Hazard { danger: Danger::TerminatingPvc, text, advice: advice.unwrap_or_default(), loss: None }
     })
 }
 
@@ -25,7 +25,7 @@ pub(super) fn in_claims(observation: &Observation, server: &Value) -> Vec<Hazard
     // A pod that has never mounted the volume has nothing to lose.
     let missing = |text: String| {
         let advice = "`cpgen status` says how to keep the data".to_owned();
-        pod::has_started(server).then_some(Hazard { danger: Danger::MissingPvc, text, advice })
+        pod::has_started(server).then_some(Hazard { danger: Danger::MissingPvc, text, advice, loss: None })
     };
     let hazard =
         |name: &str| match observation.claims.iter().chain(unlabelled.clone()).find(|one| pod::name(one) == name) {

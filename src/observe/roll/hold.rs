@@ -50,13 +50,16 @@ pub fn is_held(set: &Value) -> bool {
     wanted_strategy(set).is_some()
 }
 
-/// Makes an object what it would be without a hold. Returns false if it has no trace of one.
+/// Makes an object what it would be without a roll. Returns false if it has no trace of a hold.
 pub fn lift(object: &mut Value) -> bool {
     if let Some(strategy) = wanted_strategy(object) {
         object["spec"]["updateStrategy"] = strategy;
     }
-    let annotations = object.pointer_mut("/metadata/annotations").and_then(Value::as_object_mut);
-    annotations.and_then(|annotations| annotations.shift_remove(ANNOTATION)).is_some()
+    let Some(annotations) = object.pointer_mut("/metadata/annotations").and_then(Value::as_object_mut) else {
+        return false;
+    };
+    annotations.shift_remove(super::stopped::ANNOTATION);
+    annotations.shift_remove(ANNOTATION).is_some()
 }
 
 /// Returns a copy of a StatefulSet without its hold.

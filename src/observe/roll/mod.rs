@@ -4,6 +4,9 @@ mod hazards;
 pub mod hold;
 mod nodes;
 mod partitions;
+pub mod quorums;
+pub mod state_topics;
+pub mod stopped;
 
 use kube_verdict::admission::selected;
 use serde_json::Value;
@@ -14,6 +17,7 @@ use super::{Fact, Observation, pod};
 use crate::model::resolved::BATCH_ANNOTATION;
 pub use hazards::terminating;
 pub use nodes::{is_foreign_zookeeper, platform};
+pub(super) use partitions::{contradiction, controller_count};
 
 /// Returns the servers that a word names: a pod, a workload, or a component. Without a word, all.
 pub fn chosen<'o>(observation: &'o Observation, word: Option<&str>) -> Vec<&'o Value> {
@@ -62,6 +66,14 @@ pub fn batch_obstacle(observation: &Observation, workload: &Value, size: usize) 
     };
     let budget = covering(&budgets, &workload["spec"]["template"]).find(forbids)?;
     Some(format!("PodDisruptionBudget {} does not allow {size}", pod::name(budget)))
+}
+
+/// Returns the name of a budget that somebody else has put on a pod, and that allows no eviction now.
+pub fn spent_foreign_budget(observation: &Observation, pod: &Value) -> Option<String> {
+    let budgets = budgets(observation);
+    let budgets = budgets.known().filter(|budgets| !is_never_evicted(pod, budgets))?;
+    let is_in_the_way = |budget: &&Value| !observation.owns(budget) && budget["status"]["disruptionsAllowed"] == 0;
+    covering(budgets, pod).find(is_in_the_way).map(|budget| pod::name(budget).to_owned())
 }
 
 /// True if no eviction of a pod can succeed: it has several disruption budgets, or one that needs all its pods.

@@ -1,22 +1,20 @@
 //! Turns an observation into the [`Platform`] that the roller judges.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use kube_verdict::pod::items;
 use serde_json::Value;
 
-use super::{hazards, partitions};
+use super::{hazards, partitions, quorums, state_topics};
 use crate::model::component::zookeeper::CLIENT_PORT;
-use crate::observe::health::kafka::{RECOVERY, RUNNING, STATE};
-use crate::observe::limits::{CONTROLLER_LAG_RECORDS, CONTROLLER_LAG_SECONDS};
+use crate::observe::dial::Attempt;
+use crate::observe::health::kafka::{RUNNING, STATE};
 use crate::observe::live::{Pod, Workload, uid};
-use crate::observe::metrics::{
-    APPLY_LAG, IS_ACTIVE, IS_OBSERVER, IS_ZOOKEEPER_LEADER, Metrics, RAFT_OFFSET, ZOOKEEPER_OFFSET,
-};
-use crate::observe::read::{CLOSED, LATE, NO_AGENT, REFUSAL};
+use crate::observe::metrics::{IS_ACTIVE, IS_ZOOKEEPER_LEADER, ZOOKEEPER_OFFSET};
 use crate::observe::rollout::pods_of;
-use crate::observe::{Fact, Observation, cause, health, pod};
-use crate::roller::{Node, Platform, Process, Quorum, Vote};
+use crate::observe::{Fact, Observation, Reason, health, pod, recovery};
+use crate::roller::{Node, Partitions, Platform, Process, Pulse, Quorum, Vote};
 
 /// How far the clock of a Kubernetes node may be behind this machine's.
 const CLOCK_MARGIN_SECONDS: i64 = 60;
@@ -24,6 +22,7 @@ const CLOCK_MARGIN_SECONDS: i64 = 60;
 /// A pod, or the template of one that is missing.
 struct Seat<'o> {
     pod: Cow<'o, Value>,
+    /// Null if the StatefulSet has been deleted without its pods.
     workload: &'o Value,
     is_settled: bool,
 }
@@ -64,9 +63,13 @@ fn seats(observation: &Observation) -> Vec<Seat<'_>> {
         pods.sort_by_key(|pod| pod::ordinal(pod));
         seats.extend(pods.into_iter().map(|pod| Seat { pod, workload, is_settled }));
     }
+    let seated = BTreeSet::from_iter(seats.iter().map(|seat| pod::name(&seat.pod).to_owned()));
+    let orphans = observation.servers().filter(|pod| super::is_node(pod) && !seated.contains(pod::name(pod)));
+    seats.extend(orphans.map(|pod| Seat { pod: Cow::Borrowed(pod), workload: &Value::Null, is_settled: true }));
     seats
 }
 
+/// Derives the nodes from their own answers, then the leaders, then the partitions, and last what these say about silent nodes.
 pub fn platform(observation: &Observation) -> Platform {
     let seats = seats(observation);
     let mut nodes = Vec::from_iter(seats.iter().map(|seat| node(observation, seat)));
@@ -74,60 +77,101 @@ pub fn platform(observation: &Observation) -> Platform {
         nodes.iter_mut().filter(|node| node.workload == workload).for_each(|node| node.hazards.push(hazard.clone()));
     }
     let readings = Vec::from_iter(seats.iter().map(|seat| observation.reading(&seat.pod)));
-    add_kraft_votes(&mut nodes, &readings);
+    let mut ids =
+        Vec::from_iter(seats.iter().map(|seat| pod::node_id(&seat.pod).filter(|_| pod::is_kafka_node(&seat.pod))));
+    quorums::add_kraft_votes(&mut nodes, &readings, &ids);
+    nodes.extend(quorums::absent_members(observation, &nodes));
+    ids.resize(nodes.len(), None);
 
-    let may_control =
-        |(node, seat): &(&Node, &Seat)| node.quorum == Some(Quorum::Kraft) || pod::uses_zookeeper(&seat.pod);
-    let controllers = Vec::from_iter(nodes.iter().zip(&seats).filter(may_control).map(|(node, _)| node));
-    let is_inactive = |node: &&Node| !node.is_leader && matches!(node.process, Process::Down | Process::Answers { .. });
-    let lacks_controller = !controllers.is_empty()
-        && controllers.iter().all(is_inactive)
-        && !nodes.iter().any(|node| node.is_broker && node.is_unasked());
-
-    let brokers = partitions::Brokers { nodes: &nodes, readings: &readings };
-    let ids = Vec::from_iter(seats.iter().map(|seat| pod::node_id(&seat.pod)));
-    let (partitions, under_replicated) =
-        (brokers.partitions(&ids, &observation.assignments), brokers.under_replicated());
-    let (fenced, has_controller) = (brokers.fenced(&partitions), brokers.controller().is_some());
-    for (node, is_confirmed) in nodes.iter_mut().zip(fenced) {
-        let Process::Silent { reason, is_fenced, .. } = &mut node.process else { continue };
+    let mut platform =
+        Platform { nodes, partitions: Partitions::Unasked, under_replicated: 0, lacks_controller: false };
+    let brokers = partitions::Brokers { observation, platform: &platform };
+    let partitions = brokers.partitions(&ids);
+    let (fenced, has_controller) = (brokers.fenced(&partitions), platform.active_controller().is_seen());
+    (platform.under_replicated, platform.partitions) = (brokers.under_replicated(), partitions);
+    for (node, is_confirmed) in platform.nodes.iter_mut().zip(fenced) {
+        let Process::Silent { is_fenced, .. } = &mut node.process else { continue };
         *is_fenced = is_confirmed;
         // A firewall can close a port too, so the controller has to agree if it can.
-        if reason == CLOSED && !node.is_ready && (is_confirmed || !node.is_broker || !has_controller) {
+        let is_closed = observation.readings.get(&node.name).and_then(Fact::why) == Some(&Reason::Closed);
+        if is_closed && node.is_out_of_order() && (is_confirmed || !node.is_broker || !has_controller) {
             node.process = Process::Down;
         }
     }
-    Platform { nodes, partitions, under_replicated, lacks_controller }
+    for assignment in observation.assignments.known().into_iter().flatten() {
+        let arriving = assignment.adding.iter().filter(|id| !assignment.in_sync.contains(id));
+        let brokers = arriving.filter_map(|id| ids.iter().position(|known| *known == Some(*id)));
+        brokers.for_each(|broker| platform.nodes[broker].adding_replicas += 1);
+    }
+    platform.lacks_controller = lacks_controller(&platform);
+    platform
+}
+
+fn lacks_controller(platform: &Platform) -> bool {
+    let mut candidates =
+        platform.nodes.iter().filter(|node| node.quorum == Some(Quorum::Kraft) || node.uses_zookeeper).peekable();
+    let is_inactive = |node: &Node| {
+        node.process == Process::Down || node.is_out_of_order() || node.vote().is_some() && !node.is_leader
+    };
+    // With ZooKeeper, a broker outside the platform can be the controller too.
+    let mut in_sync = platform.listed().iter().flat_map(|partition| &partition.in_sync);
+    candidates.peek().is_some() && candidates.all(is_inactive) && in_sync.all(|broker| *broker < platform.nodes.len())
 }
 
 fn node(observation: &Observation, Seat { pod, workload, is_settled }: &Seat) -> Node {
-    let count = |series| observation.reading(pod)?.count(series);
-    let is_zookeeper = pod::component(pod) == "zookeeper" || is_foreign_zookeeper(pod);
+    let (quorum, count) = (quorums::of(pod), |series| observation.reading(pod)?.count(series));
     // The pods of cp-helm-charts name no component, and a pool may have only the role of a controller.
-    let is_of_chart = pod::component(pod).is_empty() && workload["kind"] == "StatefulSet" && !is_zookeeper;
+    let is_of_chart = pod::component(pod).is_empty() && workload["kind"] == "StatefulSet" && quorum.is_none();
     let only_controls = count(STATE).is_none() && count(IS_ACTIVE).is_some();
     let is_broker = is_of_chart || pod::component(pod) == "kafka" && !only_controls;
-    let quorum = if is_zookeeper { Some(Quorum::ZooKeeper) } else { pod::is_controller(pod).then_some(Quorum::Kraft) };
-    let is_ready = Pod(pod).reports_ready();
-    let logs_recovery = || cause::recovers_logs(pod, &observation.evidence, observation.time);
+    let (disks, recovery) = (pod::disks(pod), recovery::of(observation, pod));
+    let next_revision = Workload(workload).update_revision().unwrap_or_default();
+    let revision = if uid(pod).is_empty() { next_revision } else { pod::label(pod, "controller-revision-hash") };
     Node {
         name: pod::name(pod).to_owned(),
         uid: uid(pod).to_owned(),
-        workload: pod::name(workload).to_owned(),
+        workload: if workload.is_null() { pod::stem(pod) } else { pod::name(workload) }.to_owned(),
+        revision: revision.to_owned(),
+        next_revision: next_revision.to_owned(),
         is_broker,
+        uses_zookeeper: is_of_chart || is_broker && pod::uses_zookeeper(pod),
         quorum,
         is_leader: count(IS_ACTIVE).or(count(IS_ZOOKEEPER_LEADER)) == Some(1),
         process: process(observation, pod, is_broker || quorum.is_some()),
-        is_ready,
+        pulse: pulse(observation, pod),
+        is_cut_off: quorum.is_none() && is_cut_off(observation, pod),
+        is_ready: Pod(pod).reports_ready(),
         is_settled: *is_settled,
         is_stopping: pod::is_stopping(pod),
-        recovers_logs: count(STATE).map_or_else(
-            || !is_ready && logs_recovery(),
-            |state| state == RECOVERY || state < RUNNING && logs_recovery(),
-        ),
-        has_ephemeral_data: pod::has_started(pod) && pod::disks(pod).iter().any(|disk| disk.claim.is_none()),
-        hazards: hazards::in_claims(observation, pod),
+        recovers_logs: recovery == Fact::Known(true),
+        unknown_recovery: recovery.reason().map(str::to_owned),
+        has_ephemeral_data: pod::has_started(pod) && disks.iter().any(|disk| disk.claim.is_none()),
+        // A combined node keeps the metadata on its first disk.
+        has_durable_metadata: is_broker && disks.first().is_some_and(|disk| disk.claim.is_some()),
+        hazards: [hazards::in_claims(observation, pod), state_topics::hazards(observation, pod)].concat(),
+        ..Node::default()
     }
+}
+
+fn pulse(observation: &Observation, pod: &Value) -> Pulse {
+    let entry = observation.interiors.get(pod::name(pod)).and_then(Fact::why);
+    // ZooKeeper is dialled without a request, and the kernel accepts connections for a frozen process too.
+    if pod::is_kafka_node(pod) && observation.dials.has_reached(pod) {
+        Pulse::Beats
+    } else if observation.is_late(pod) && observation.frozen.contains(pod::name(pod)) {
+        Pulse::Flat
+    } else if entry.is_some_and(|reason| !reason.is_ruled_out()) && !Pod(pod).reports_ready() {
+        Pulse::Lost
+    } else {
+        Pulse::Unmeasured
+    }
+}
+
+fn is_cut_off(observation: &Observation, broker: &Value) -> bool {
+    let dialled = observation.servers().filter_map(|other| Some((other, observation.dials.get(broker, other)?)));
+    let of_voters = dialled.filter(|(other, attempt)| !attempt.ports.is_empty() && quorums::of(other).is_some());
+    let attempts = Vec::from_iter(of_voters.map(|(_, attempt)| attempt));
+    !attempts.is_empty() && !attempts.into_iter().any(Attempt::has_succeeded)
 }
 
 fn process(observation: &Observation, pod: &Value, has_role: bool) -> Process {
@@ -145,35 +189,14 @@ fn process(observation: &Observation, pod: &Value, has_role: bool) -> Process {
             None => Process::Answers { serves_partitions: reading.count(STATE) == Some(RUNNING), vote: Vote::None },
         },
         // The ZooKeeper of cp-helm-charts has neither a probe nor a hook to fall back on.
-        Some(Fact::Unknown(reason)) if reason.starts_with(REFUSAL) && !is_foreign_zookeeper(pod) => {
+        Some(Fact::Unknown(Reason::Forbidden(reason))) if !is_foreign_zookeeper(pod) => {
             Process::Unasked(reason.clone())
         }
-        Some(Fact::Unknown(reason)) if has_role && reason != NO_AGENT => {
-            let has_timed_out = reason == LATE || observation.frozen.contains(pod::name(pod));
-            Process::Silent { reason: reason.clone(), has_timed_out, is_fenced: false }
+        Some(Fact::Unknown(Reason::RuledOut(_))) => without_jolokia(),
+        Some(Fact::Unknown(reason)) if has_role => {
+            let has_timed_out = *reason == Reason::Late || observation.frozen.contains(pod::name(pod));
+            Process::Silent { reason: reason.to_string(), has_timed_out, is_fenced: false }
         }
         _ => without_jolokia(),
-    }
-}
-
-fn add_kraft_votes(nodes: &mut [Node], readings: &[Option<&Metrics>]) {
-    let is_member = |node: &Node| node.quorum == Some(Quorum::Kraft);
-    let leaders = nodes.iter().zip(readings).filter(|(node, _)| is_member(node) && node.is_leader);
-    let leader_offset = leaders.filter_map(|(_, reading)| Some((*reading)?.count(RAFT_OFFSET))).max();
-    let may_lead_unseen = nodes
-        .iter()
-        .any(|node| is_member(node) && matches!(node.process, Process::Silent { .. } | Process::Unasked(_)));
-    for (node, reading) in nodes.iter_mut().zip(readings).filter(|(node, _)| is_member(node)) {
-        let (Process::Answers { vote, .. }, Some(reading)) = (&mut node.process, reading) else { continue };
-        // Even an idle leader writes two records a second.
-        let hears_nothing = reading.count(APPLY_LAG) > Some(CONTROLLER_LAG_SECONDS * 1000);
-        let reach = reading.count(RAFT_OFFSET).map(|offset| offset + CONTROLLER_LAG_RECORDS);
-        *vote = match leader_offset {
-            _ if reading.count(IS_ACTIVE).is_none() => Vote::None,
-            _ if reading.count(IS_OBSERVER) == Some(1) => Vote::Observer,
-            Some(offset) if reach >= offset => Vote::CaughtUp,
-            None if hears_nothing || !may_lead_unseen => Vote::Leaderless,
-            _ => Vote::Behind,
-        };
     }
 }

@@ -2,18 +2,59 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::observe::Fact;
+use serde_json::Value;
+
 use crate::observe::health::kafka::{LEADERS, LOG_SIZE};
-use crate::observe::metrics::{IS_ACTIVE, Metrics, Sample};
+use crate::observe::metrics::{Metrics, Sample};
 use crate::observe::read::tools::Assignment;
-use crate::roller::{Node, Partition, Partitions};
+use crate::observe::{Fact, Observation, pod};
+use crate::roller::{Partition, Partitions, Platform, Pulse, Quorum};
 
 const AT_MIN_ISR: &str = "kafka_cluster_partition_atminisr";
 
-/// The nodes of a platform, and at the same index what each has reported.
+/// The brokers of a platform whose partitions are still to be filled in.
 pub(super) struct Brokers<'b> {
-    pub nodes: &'b [Node],
-    pub readings: &'b [Option<&'b Metrics>],
+    pub observation: &'b Observation,
+    pub platform: &'b Platform,
+}
+
+/// Returns a metric of the active controller.
+pub fn controller_count(observation: &Observation, platform: &Platform, name: &str) -> Option<u64> {
+    let controller = &platform.nodes[platform.active_controller().leader()?];
+    observation.readings.get(&controller.name)?.known()?.count(&format!("kafka_controller_kafkacontroller_{name}"))
+}
+
+/// Returns how a listing of `kafka-topics` looks better than the metrics. The tool asks any broker, also one that is cut off from
+/// its controller. Replicas catch up between the two readings, so it compares only whether there is a shortage, and not its size.
+pub fn contradiction(listing: &[Assignment], observation: &Observation, platform: &Platform) -> Option<String> {
+    let of_controller = |name| controller_count(observation, platform, name);
+    let expected = of_controller("globalpartitioncount").unwrap_or_else(|| Brokers { observation, platform }.led());
+    if (listing.len() as u64) < expected {
+        return Some("kafka-topics does not list all partitions".to_owned());
+    }
+    let mut by_leader: HashMap<Option<u64>, Vec<&Assignment>> = HashMap::new();
+    listing.iter().for_each(|partition| by_leader.entry(partition.leader).or_default().push(partition));
+    let in_sync = BTreeSet::from_iter(listing.iter().flat_map(|partition| &partition.in_sync));
+    let disagrees = |broker: &Value| {
+        // A broker that is in no ISR may be the one with old metadata.
+        let (reading, id) = (observation.reading(broker)?, pod::node_id(broker).filter(|id| in_sync.contains(id))?);
+        let led = by_leader.get(&Some(id)).map_or(&[][..], Vec::as_slice);
+        let hides = |series, is_short: fn(&&Assignment) -> bool| {
+            replica_count(reading, series) > Some(0) && !led.iter().any(is_short)
+        };
+        (hides("underreplicatedpartitions", |one| one.in_sync.len() < one.replicas.len())
+            || hides("underminisrpartitioncount", |one| one.in_sync.len() < one.min_in_sync))
+        .then(|| pod::name(broker).to_owned())
+    };
+    let hides_offline = of_controller("offlinepartitionscount") > Some(0) && !by_leader.contains_key(&None);
+    let hides_fenced = of_controller("activebrokercount").is_some_and(|active| active < in_sync.len() as u64);
+    let is_migrating =
+        platform.nodes.iter().any(|node| node.uses_zookeeper) && platform.members(Quorum::Kraft).next().is_some();
+    let of_controller = (hides_offline || hides_fenced && !is_migrating).then(|| "the controller".to_owned());
+    Some(format!(
+        "kafka-topics lists more in-sync replicas than {} reports",
+        observation.servers().find_map(disagrees).or(of_controller)?
+    ))
 }
 
 fn name(sample: &Sample) -> String {
@@ -26,16 +67,12 @@ fn replica_count(reading: &Metrics, name: &str) -> Option<u64> {
 
 impl Brokers<'_> {
     fn serving(&self) -> impl Iterator<Item = (usize, &Metrics)> {
-        let indexes = (0..self.nodes.len()).filter(|index| self.nodes[*index].serves_partitions());
-        indexes.filter_map(|index| Some((index, self.readings[index]?)))
-    }
-
-    pub fn controller(&self) -> Option<&Metrics> {
-        self.readings.iter().flatten().copied().find(|reading| reading.count(IS_ACTIVE) == Some(1))
+        let serving = self.platform.nodes.iter().enumerate().filter(|(_, node)| node.serves_partitions());
+        serving.filter_map(|(index, node)| Some((index, self.observation.readings.get(&node.name)?.known()?)))
     }
 
     fn controller_count(&self, name: &str) -> Option<u64> {
-        self.controller()?.count(&format!("kafka_controller_kafkacontroller_{name}"))
+        controller_count(self.observation, self.platform, name)
     }
 
     pub fn under_replicated(&self) -> u64 {
@@ -47,8 +84,8 @@ impl Brokers<'_> {
     }
 
     /// `ids` are the node ids, by index.
-    pub fn partitions(&self, ids: &[Option<u64>], assignments: &Fact<Vec<Assignment>>) -> Partitions {
-        let brokers = || self.nodes.iter().zip(ids).filter(|(node, _)| node.is_broker);
+    pub fn partitions(&self, ids: &[Option<u64>]) -> Partitions {
+        let brokers = || self.platform.nodes.iter().zip(ids).filter(|(node, _)| node.is_broker);
         let is_at_rest = |reading: &Metrics| {
             replica_count(reading, "underreplicatedpartitions") == Some(0)
                 && replica_count(reading, "reassigningpartitions").unwrap_or(0) == 0
@@ -60,14 +97,18 @@ impl Brokers<'_> {
             && self.serving().all(|(_, reading)| is_at_rest(reading))
             && self.controller_count("offlinepartitionscount").unwrap_or(0) == 0
         {
-            return self.by_logs().map_or(Partitions::AllInSync, Partitions::Listed);
+            let by_logs = self.by_logs();
+            // The metrics say nothing about a partition whose leader is outside the platform.
+            let has_other_brokers = self.controller_count("activebrokercount") > Some(brokers().count() as u64)
+                || by_logs.as_ref().is_some_and(|held| held.len() as u64 > self.led());
+            if !has_other_brokers {
+                return by_logs.map_or(Partitions::AllInSync, Partitions::Listed);
+            }
         }
         let unknown = |reason: &str| Partitions::Unknown(format!("the ISRs are unknown: {reason}"));
-        let expected = self.controller_count("globalpartitioncount").unwrap_or_else(|| self.led());
-        match assignments {
+        match &self.observation.assignments {
             Fact::Unknown(reason) => unknown(reason),
             Fact::Known(_) if brokers().any(|(_, id)| id.is_none()) => unknown("a broker's pod does not name its id"),
-            Fact::Known(all) if (all.len() as u64) < expected => unknown("kafka-topics does not list all partitions"),
             Fact::Known(all) => Partitions::Listed(by_assignments(all, ids)),
         }
     }
@@ -101,11 +142,13 @@ impl Brokers<'_> {
         let assigned = BTreeSet::from_iter(listed.iter().flat_map(|partition| &partition.replicas));
         let in_sync = BTreeSet::from_iter(listed.iter().flat_map(|partition| &partition.in_sync));
         let is_fenced = |index: usize| {
-            self.nodes[index].is_broker
+            let node = &self.platform.nodes[index];
+            // The counts also add up if a broker that is cut off believes that it serves, and this one really does.
+            node.is_broker
                 && !in_sync.contains(&index)
-                && (only_serving_are_active || assigned.contains(&index))
+                && (only_serving_are_active && node.pulse != Pulse::Beats || assigned.contains(&index))
         };
-        (0..self.nodes.len()).map(is_fenced).collect()
+        (0..self.platform.nodes.len()).map(is_fenced).collect()
     }
 }
 

@@ -40,8 +40,8 @@ pub use schemas::Schema;
 pub use teams::Team;
 pub use topics::Topic;
 pub use users::User;
-pub(crate) use watcher::ROLE as WATCHER;
 pub use watcher::Watcher;
+pub(crate) use watcher::{ROLE as WATCHER, STATE_TOPICS};
 
 use indexmap::IndexMap;
 use kafka_verdict::property::Server;

@@ -79,12 +79,15 @@ pub fn instances(context: &Context, kafka: &Kafka, jobs: &[Job], findings: &mut 
         };
         let (some, others) = rest.split_at(rest.iter().take_while(fits).count().max(1));
         let name = if all.is_empty() { ROLE.to_owned() } else { format!("{ROLE}-{}", all.len() + 1) };
-        let stores = all.is_empty().then(|| env("CPGEN_STORES", stores(context)));
+        let stores = all.is_empty().then(|| env(STATE_TOPICS, stores(context)));
         all.push(instance(context, kafka, &name, some, stores));
         rest = others;
     }
     all
 }
+
+/// The variable that has [`stores`].
+pub(crate) const STATE_TOPICS: &str = "CPGEN_STORES";
 
 /// Returns `COMPONENT=TOPIC` for the topics in which components keep their state. Only the first watcher gets them, and
 /// inspects what belongs to no team.

@@ -1,0 +1,70 @@
+//! The error with which a roll gives up: why it waits, and what would lead on.
+
+use std::time::Duration;
+
+use super::wait::Waiter;
+use crate::apply::Error;
+use crate::apply::approval::Approval;
+use crate::apply::decide::Checks;
+use crate::apply::decide::rolling::{Targets, need_objection, recovery_objection, unknown_objection};
+use crate::apply::session::Session;
+use crate::observe::{Sight, roll};
+use crate::roller::{Obstacle, Offer, Pause, Roll};
+
+/// `ways_on` are further sentences.
+pub fn error(Session { cluster, options, .. }: &Session, waited: Duration, why: &str, ways_on: &[String]) -> Error {
+    let first = format!(
+        "no progress for {} s, so no further pod stops{}{}. Repair what `cpgen status {} -n {}` shows, and {}",
+        waited.as_secs(),
+        if why.is_empty() { "" } else { ": " },
+        why.trim_end_matches('.'),
+        cluster.platform,
+        cluster.namespace,
+        options.repeat(),
+    );
+    Error::Stopped([&[first], ways_on].concat().join(". "))
+}
+
+/// Returns the sentence about a replaced pod that the change has broken, or may have.
+pub fn way_back(pause: &Pause, sight: &Sight, roll: &Roll, targets: &Targets, waiter: &Waiter) -> Option<String> {
+    let (name, cluster) = (&sight.platform.nodes[pause.awaited?].name, &waiter.session.cluster);
+    let rollback = format!("run `cpgen rollback --name {} -n {}`", cluster.platform, cluster.namespace);
+    let way = waiter.way_back.or(matches!(targets, Targets::Pods(_)).then_some(&rollback));
+    match pause.obstacle {
+        Obstacle::Broken(_) if roll.away.get(name)?.is_changed => {
+            let advice = way.map(|way| format!("; to go back, {way}")).unwrap_or_default();
+            Some(format!("{name} worked before this change, so no acceptance stops another pod{advice}"))
+        }
+        Obstacle::Broken(_) => Some(format!("{name} worked before its restart, so no acceptance stops another pod")),
+        Obstacle::Firm => Some(format!("If the change is the cause, {}", waiter.way_back?)),
+        _ => None,
+    }
+}
+
+/// Returns the sentence with the acceptances of an offer.
+pub fn acceptances(
+    offer: &Offer,
+    sight: &Sight,
+    targets: &Targets,
+    checks: &Checks,
+    approval: &Approval,
+) -> Option<String> {
+    let (name, mut objections) = (|node: usize| &sight.platform.nodes[node].name, Vec::new());
+    for obstacle in &offer.obstacles {
+        objections.push(match *obstacle {
+            Obstacle::Need(node) => match (targets, roll::spent_foreign_budget(&sight.observation, sight.pod(node)?)) {
+                (Targets::Pods(_), Some(budget)) => {
+                    return Some(format!("PodDisruptionBudget {budget} allows no eviction of {} either", name(node)));
+                }
+                _ => need_objection(name(node)),
+            },
+            Obstacle::Recovery(node) => recovery_objection(name(node)),
+            Obstacle::Unknown => unknown_objection(),
+            Obstacle::Firm | Obstacle::Broken(_) => return None,
+        });
+    }
+    objections.extend(offer.hazards.iter().filter_map(|hazard| checks.objection(hazard)));
+    objections.retain(|objection| !approval.covers(objection));
+    let texts = Vec::from_iter(objections.iter().map(|objection| objection.text.as_str()));
+    (!texts.is_empty()).then(|| format!("Otherwise {}; {}", texts.join(", and "), approval.way_on(&objections)))
+}
