@@ -20,7 +20,8 @@ look() {
 #!/bin/bash
 set -o pipefail
 call=\$(mktemp -d -p "$PWD/look/calls")
-$(command -v kubectl) "\$@" | tee "\$call/output" && printf '%s\0' "\$@" >"\$call/arguments"
+cat >"\$call/input"
+$(command -v kubectl) "\$@" <"\$call/input" | tee "\$call/output" && printf '%s\0' "\$@" >"\$call/arguments"
 END
   chmod +x look/kubectl
   date +%s >look/time

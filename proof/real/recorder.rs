@@ -21,7 +21,8 @@ pub fn save(folder: &Path, file: &Path) -> Result<()> {
         // A call that has failed has saved no arguments.
         let Ok(arguments) = fs::read_to_string(call.join("arguments")) else { continue };
         let output = String::from_utf8_lossy(&fs::read(call.join("output"))?).replace(&*folder.to_string_lossy(), "");
-        add(&mut recording, &Vec::from_iter(arguments.split_terminator('\0')), output)?;
+        let input = fs::read_to_string(call.join("input"))?;
+        add(&mut recording, &Vec::from_iter(arguments.split_terminator('\0')), &input, output)?;
     }
     let mut packed = GzEncoder::new(File::create(file)?, Compression::best());
     packed.write_all(&serde_json::to_vec(&recording)?)?;
@@ -29,12 +30,12 @@ pub fn save(folder: &Path, file: &Path) -> Result<()> {
     Ok(())
 }
 
-fn add(recording: &mut Recording, arguments: &[&str], output: String) -> Result<()> {
+fn add(recording: &mut Recording, arguments: &[&str], input: &str, output: String) -> Result<()> {
     match arguments {
         ["exec", pod, ..] => {
-            // `-c SCRIPT bash ARGUMENT...`
-            let arguments =
-                arguments.iter().skip_while(|word| **word != "-c").skip(3).map(ToString::to_string).collect();
+            // The script comes before its arguments.
+            let arguments = input.split_terminator('\0').skip(1).map(str::to_owned).collect();
+            let output = output.strip_suffix("[cpgen: end of output]").context("an answer is incomplete")?.to_owned();
             recording.scripts.push(Script { pod: pod.to_string(), arguments, output });
         }
         ["logs", pod, ..] => {

@@ -7,6 +7,7 @@ use std::thread;
 use std::time::Duration;
 
 use super::notices::Stderr;
+use super::{Error, Result};
 
 /// How long standard error may stay open after a failure, and after a success.
 const ERROR_GRACE: Duration = Duration::from_secs(5);
@@ -26,6 +27,13 @@ pub(super) struct Finished {
     pub is_success: bool,
     pub stdout: String,
     pub stderr: String,
+}
+
+impl Finished {
+    /// Returns the standard output of `kubectl VERB`, or its error.
+    pub(super) fn output(self, verb: &str) -> Result<String> {
+        if self.is_success { Ok(self.stdout) } else { Err(Error::of_kubectl(verb, &self.stderr)) }
+    }
 }
 
 /// Runs `command` to its end, or kills it at the limit. Each pipe has a thread, so that none blocks and nothing polls.

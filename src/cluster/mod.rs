@@ -22,6 +22,7 @@ mod process;
 mod proxy;
 mod request;
 mod retrying;
+mod scripts;
 mod target;
 mod tunnel;
 mod watch;

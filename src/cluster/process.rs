@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use super::batches::{self, BURST, MOST_NAMES, MOST_OBJECTS};
 use super::child::Finished;
 use super::request::plural;
+use super::scripts::Scripts;
 use super::watch::{Stream, Watches};
 use super::{
     ApplyMode, Cascade, DryRun, Error, ErrorKind, Exec, Failure, Kubectl, LIMIT, Listing, Logs, ObjectRef, Outline,
@@ -43,14 +44,15 @@ pub struct Process {
     server_path: OnceLock<Option<String>>,
     /// True if kubectl leaves that path out of raw requests.
     drops_server_path: OnceLock<bool>,
+    scripts: Scripts,
     watches: Watches,
 }
 
 impl Process {
     /// Makes no call. Without a context, each call goes to the one that is current then.
     pub fn new(target: Target) -> Process {
-        let (client_minor, served, server_path, drops_server_path, watches) = Default::default();
-        Process { target, client_minor, served, server_path, drops_server_path, watches }
+        let (client_minor, served, server_path, drops_server_path, scripts, watches) = Default::default();
+        Process { target, client_minor, served, server_path, drops_server_path, scripts, watches }
     }
 
     /// Stays with the context that is current now, even if another terminal changes it. Whatever writes needs this.
@@ -79,13 +81,12 @@ impl Process {
         self.target.ask(arguments, "", LIMIT)
     }
 
-    fn run(&self, arguments: &[&str], input: String, limit: Duration) -> Result<String> {
-        let finished = self.target.ask(arguments, &input, limit)?;
-        if finished.is_success { Ok(finished.stdout) } else { Err(Error::of_kubectl(arguments[0], &finished.stderr)) }
+    fn run(&self, arguments: &[&str], input: String) -> Result<String> {
+        self.target.ask(arguments, &input, LIMIT)?.output(arguments[0])
     }
 
     fn run_in(&self, namespace: &str, arguments: &[&str], input: String) -> Result<String> {
-        self.run(&[arguments, &[&format!("--namespace={namespace}")]].concat(), input, LIMIT)
+        self.run(&[arguments, &[&format!("--namespace={namespace}")]].concat(), input)
     }
 
     /// Runs a command with the names of objects as arguments.
@@ -137,7 +138,7 @@ impl Process {
         let prefix = self.server_path()?.unwrap_or_default();
         if !prefix.is_empty() && self.drops_server_path.get().is_none() {
             // A newer kubectl sends the prefix twice.
-            match self.run(&["get", "--raw", &format!("{prefix}/version")], String::new(), LIMIT) {
+            match self.run(&["get", "--raw", &format!("{prefix}/version")], String::new()) {
                 Err(error) if error.outage().is_some() => return Err(error),
                 answer => self.drops_server_path.get_or_init(|| answer.is_ok()),
             };
@@ -151,7 +152,7 @@ impl Process {
             return None;
         }
         let url = paths::list(query, "configmap");
-        let list: Value = self.run(&["get", "--raw", &url], String::new(), LIMIT).ok()?.parse().ok()?;
+        let list: Value = self.run(&["get", "--raw", &url], String::new()).ok()?.parse().ok()?;
         if list["kind"] == "ConfigMapList" { list_items(list, "v1", "ConfigMap") } else { None }
     }
 
@@ -186,7 +187,7 @@ impl Process {
 
 impl Kubectl for Process {
     fn server(&self) -> Result<Server> {
-        let versions = objects_in(&self.run(&["version", "-o", "json"], String::new(), LIMIT)?)?;
+        let versions = objects_in(&self.run(&["version", "-o", "json"], String::new())?)?;
         let versions = versions.first().unwrap_or(&Value::Null);
         self.client_minor.get_or_init(|| minor_of(&versions["clientVersion"]));
         Ok(Server::new(&self.target, &versions["serverVersion"]))
@@ -198,7 +199,7 @@ impl Kubectl for Process {
     }
 
     fn default_namespace(&self) -> Result<String> {
-        match self.run(&["config", "view", "--minify", "-o", "jsonpath={..namespace}"], String::new(), LIMIT) {
+        match self.run(&["config", "view", "--minify", "-o", "jsonpath={..namespace}"], String::new()) {
             Ok(name) if !name.is_empty() => Ok(name),
             Ok(_)
                 if !is_in_pod()
@@ -210,7 +211,7 @@ impl Kubectl for Process {
             _ => {
                 let arguments = ["get", "serviceaccount", "default", "-o", "jsonpath={.metadata.namespace}"];
                 // A refusal names the namespace too.
-                self.run(&arguments, String::new(), LIMIT).or_else(|error| {
+                self.run(&arguments, String::new()).or_else(|error| {
                     let named =
                         error.message.split("in the namespace \"").nth(1).and_then(|rest| rest.split('"').next());
                     named.map(str::to_owned).ok_or(error)
@@ -384,7 +385,7 @@ impl Kubectl for Process {
         let results = at_once(seen, |object| {
             let (url, options) =
                 (self.raw(&paths::object(object))?, paths::delete_options(cascade, &object["metadata"]["uid"]));
-            self.run(&[&self.deletion(), &["--raw", &url, "-f", "-"][..]].concat(), options.to_string(), LIMIT)
+            self.run(&[&self.deletion(), &["--raw", &url, "-f", "-"][..]].concat(), options.to_string())
         });
         if let Some(error) = results.iter().filter_map(|result| result.as_ref().err()).find(|error| error.is_unserved())
         {
@@ -398,13 +399,13 @@ impl Kubectl for Process {
         let url = self.raw(&paths::object(pod))?;
         let mut options = paths::delete_options(Cascade::Background, &pod["metadata"]["uid"]);
         options["gracePeriodSeconds"] = grace.as_secs().into();
-        self.run(&[&self.deletion(), &["--raw", &url, "-f", "-"][..]].concat(), options.to_string(), LIMIT).map(drop)
+        self.run(&[&self.deletion(), &["--raw", &url, "-f", "-"][..]].concat(), options.to_string()).map(drop)
     }
 
     fn evict(&self, namespace: &str, pod: &Value) -> Result<bool> {
         let url = self.raw(&format!("{}/eviction", paths::object(pod)))?;
         let eviction = paths::eviction(namespace, pod).to_string();
-        let Err(error) = self.run(&["create", "--raw", &url, "-f", "-"], eviction, LIMIT) else { return Ok(true) };
+        let Err(error) = self.run(&["create", "--raw", &url, "-f", "-"], eviction) else { return Ok(true) };
         // A budget or a webhook says "not now" with the code by which the API server also throttles.
         let is_held_back = error.message.contains("disruption budget") || error.kind == ErrorKind::Forbidden;
         if error.message.contains("(TooManyRequests)") && is_held_back { Ok(false) } else { Err(error) }
@@ -421,12 +422,7 @@ impl Kubectl for Process {
     }
 
     fn exec(&self, request: &Exec) -> Result<String> {
-        let namespace = format!("--namespace={}", request.namespace);
-        let container = request.container.map(|name| format!("--container={name}"));
-        let mut arguments = vec!["exec", request.pod, &namespace];
-        arguments.extend(container.as_deref());
-        arguments.extend(["--", "bash", "-c", request.script, "bash"].iter().chain(request.arguments));
-        self.run(&arguments, String::new(), request.timeout)
+        self.scripts.run(&self.target, request)
     }
 
     fn has_changed(&self, query: &Query, longest: Duration) -> bool {
@@ -434,7 +430,7 @@ impl Kubectl for Process {
     }
 
     fn deleted_job(&self, seen: &Value) -> Result<Option<Value>> {
-        self.watches.deleted_job(seen, |path| self.run(&["get", "--raw", &self.raw(path)?], String::new(), LIMIT))
+        self.watches.deleted_job(seen, |path| self.run(&["get", "--raw", &self.raw(path)?], String::new()))
     }
 }
 

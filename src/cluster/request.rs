@@ -150,7 +150,7 @@ pub struct Exec<'a> {
     pub pod: &'a str,
     /// `None` means the pod's default container.
     pub container: Option<&'a str>,
-    /// A script for `bash -c`.
+    /// A script for bash. It runs in a subshell, with an empty standard input.
     pub script: &'a str,
     /// `$1` and so on. Text from users or from the cluster belongs here, and not into the script.
     pub arguments: &'a [&'a str],

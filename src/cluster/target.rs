@@ -46,23 +46,20 @@ impl Target {
 
     /// Runs kubectl, and returns its output even if it fails. A call with input has `-` or `/dev/stdin` among its arguments.
     pub(super) fn ask(&self, arguments: &[&str], input: &str, limit: Duration) -> Result<Finished> {
-        let failure = |error: io::Error| match error.kind() {
-            io::ErrorKind::NotFound => {
-                Error::new(ErrorKind::NoKubectl, "there is no kubectl in PATH; install it, or use `cpgen render`")
-            }
-            _ => Error::new(ErrorKind::Unavailable, format!("kubectl {} did not end: {error}", arguments[0])),
-        };
-        // The standard error of `exec` is that of the container.
-        let speaks_to_user = arguments[0] != "exec";
-        let call = Call { input: Some(input), limit, shows_prompts: speaks_to_user };
-        let mut finished = child::run(self.command(arguments), call).map_err(failure)?;
-        if !finished.is_success && finished.stderr.contains(FAILED_LOGIN) && io::stdin().is_terminal() {
-            finished = self.ask_on_terminal(arguments, input).map_err(failure)?;
+        let mut finished = self.ask_without_terminal(arguments, input, limit)?;
+        if needs_terminal(&finished) {
+            finished = self.ask_on_terminal(arguments, input).map_err(|error| failure(arguments[0], &error))?;
         }
-        if speaks_to_user {
+        if speaks_to_user(arguments[0]) {
             show_warnings(&finished.stderr);
         }
         Ok(finished)
+    }
+
+    /// Runs kubectl once, with `input` on its standard input.
+    pub(super) fn ask_without_terminal(&self, arguments: &[&str], input: &str, limit: Duration) -> Result<Finished> {
+        let call = Call { input: Some(input), limit, shows_prompts: speaks_to_user(arguments[0]) };
+        child::run(self.command(arguments), call).map_err(|error| failure(arguments[0], &error))
     }
 
     /// Leaves the terminal to a credential plugin that has a question. The input comes from a file that only the user can read.
@@ -76,6 +73,25 @@ impl Target {
             .iter()
             .map(|word| if ["-", "/dev/stdin"].contains(word) && !input.is_empty() { &*path } else { word });
         child::run(self.command(&Vec::from_iter(arguments)), Call { input: None, limit: LIMIT, shows_prompts: true })
+    }
+}
+
+/// True if a login has failed that may work with the user's terminal as standard input.
+pub(super) fn needs_terminal(finished: &Finished) -> bool {
+    !finished.is_success && finished.stderr.contains(FAILED_LOGIN) && io::stdin().is_terminal()
+}
+
+/// The standard error of `exec` is that of the container.
+fn speaks_to_user(verb: &str) -> bool {
+    verb != "exec"
+}
+
+fn failure(verb: &str, error: &io::Error) -> Error {
+    match error.kind() {
+        io::ErrorKind::NotFound => {
+            Error::new(ErrorKind::NoKubectl, "there is no kubectl in PATH; install it, or use `cpgen render`")
+        }
+        _ => Error::new(ErrorKind::Unavailable, format!("kubectl {verb} did not end: {error}")),
     }
 }
 

@@ -5,6 +5,7 @@ mod disks;
 mod empty_controller;
 mod gates;
 mod logins;
+mod receiver;
 mod removal;
 mod shared;
 mod startup;

@@ -14,24 +14,32 @@ case $1 in
   logs) { [[ $* == *--previous* ]] && cat "pods/$2/previous" || cat "pods/$2/log" || true; } 2>/dev/null ;;
   exec)
     root=$PWD/pods/$2
-    while [ "$1" != -- ]; do shift; done
-    shift
+    words=()
+    while [ "$1" != -- ]; do
+      [ "$1" != --stdin ] || mapfile -td '' words
+      shift
+    done
+    # The script and its arguments are the input of the command, or else the command itself.
+    command=("${@:2}")
+    if ((${#words[@]})); then set -- "${words[@]}"; else shift; fi
     for folder in /tmp/ /etc/cpgen/ /var/lib/ /proc/1/fd /proc/1/limits; do set -- "${@//$folder/@ROOT@$folder}"; done
     # A watcher has always inspected Kafka a moment ago.
     [ "${*: -1}" != fresh ] || set -- "${@:1:$#-1}" latest
-    [ "${*: -1}" != --describe ] || exec cat topics
+    [ "${*: -1}" != --describe ] || set -- 'cat topics' "${@:2}"
     # The names of pods are the loopback address, or nothing if DNS is down. A pod with the file `cut-off` dials the others in vain.
     name=$(cat "$root/address" 2>/dev/null || cat address 2>/dev/null || echo 127.0.0.1)
     dial='^dial ([^ ]+) [^ ]+\.svc ([^ ]+)( .*)'
+    changed=()
     for word; do
       if [[ $word =~ $dial ]]; then
         address=${BASH_REMATCH[2]}
         [[ ! -e $root/cut-off || $root == */"${BASH_REMATCH[1]}" ]] || address=127.0.0.2
         word="dial ${BASH_REMATCH[1]} $name $address${BASH_REMATCH[3]}"
       fi
-      set -- "${@:2}" "$word"
+      changed+=("${word//@ROOT@/$root}")
     done
-    PATH=$PWD/coreutils "${@//@ROOT@/$root}"
+    ((${#words[@]})) || PATH=$PWD/coreutils exec "${changed[@]}"
+    printf '%s\0' "${changed[@]}" | PATH=$PWD/coreutils "${command[@]}"
     ;;
   *) echo "status has called: kubectl $*" >&2 && exit 1 ;;
 esac

@@ -2,6 +2,7 @@
 //! The case `status::causes` of the proofs has real nodes.
 
 mod causes;
+mod connection;
 mod erasure;
 mod evidence;
 mod facts;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::Path;
+use std::process::Command;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use serde::Deserialize;
@@ -235,6 +236,11 @@ impl Site {
     }
 
     pub fn cpgen(&self, args: &[&str]) -> Run {
+        finish(self.command(args), b"")
+    }
+
+    /// Writes the answers of kubectl, and returns a cpgen that gets them.
+    pub(super) fn command(&self, args: &[&str]) -> Command {
         let is_labelled = |object: &&Value| object["metadata"]["labels"]["cpgen.dev/platform"].is_string();
         let labelled: Vec<Value> = self.objects.iter().filter(is_labelled).cloned().collect();
         let of_pods: Vec<Value> = self.objects.iter().filter(|object| !is_labelled(object)).cloned().collect();
@@ -254,7 +260,7 @@ impl Site {
         self.folder.write("calls", "");
         let mut command = self.folder.command(args);
         command.env("PATH", format!("{}/bin:/usr/bin:/bin", self.folder.0.display())).env("CPGEN_KUBECTL_PROXY", "off");
-        finish(command, b"")
+        command
     }
 
     /// Returns the screen, after checking the exit code and its width.
