@@ -1,6 +1,24 @@
 # Runs one of Kafka's tools in the container of a broker: `TOOL FLAG_OF_ITS_PROPERTIES ARGUMENT...`. The tool logs in as the broker
-# does to other brokers. It starts only if the memory limit leaves room for it, because the kernel would kill the broker too.
+# does to other brokers. It starts only if no other tool runs and the memory limit leaves room for it, because the kernel would kill
+# the broker too.
 set -u
+
+# Seconds since the script's start. With the grace for a tool that ignores SIGTERM, it ends before the TIMEOUT of tools.rs.
+latest_start=30 latest_end=65 grace=3
+lock=/tmp/cpgen-tool.lock
+
+# try_lock: the images may lack `flock`. So the lock belongs to the processes that have its file open as descriptor 9: the JVM
+# inherits that, and it ends with the last of them. Each script opens the file before it looks for others, so two never both win.
+try_lock() {
+  local descriptor
+  exec 9>>$lock || exit
+  for descriptor in /proc/[0-9]*/fd/9; do
+    if [[ $descriptor != /proc/$BASHPID/* && $descriptor -ef $lock ]]; then
+      exec 9>&-
+      return 1
+    fi
+  done
+}
 
 # free_mebibytes: what the container's processes may still allocate, up to 1024.
 free_mebibytes() {
@@ -46,6 +64,11 @@ client_properties() {
   printf '%s\n' "security.protocol=${protocol^^}" socket.connection.setup.timeout.ms=3000 request.timeout.ms=15000
 }
 
+until try_lock; do
+  ((SECONDS < latest_start)) || { echo "$1 has waited $latest_start s for another tool of cpgen to end" >&2 && exit 1; }
+  # Two scripts that have seen each other must not try again together.
+  sleep "0.$((100 + RANDOM % 400))"
+done
 free=$(free_mebibytes)
 ((free >= 224)) || { echo "its memory limit leaves only $free MiB for $1" >&2 && exit 1; }
 listener=$(setting inter.broker.listener.name)
@@ -60,4 +83,12 @@ for option in ${options[@]+"${options[@]}"}; do
 done
 export KAFKA_HEAP_OPTS=-Xmx$((free / 3))m KAFKA_JMX_OPTS=-Dcpgen.tool
 export KAFKA_JVM_PERFORMANCE_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1'
-timeout 60 "$1" --bootstrap-server "$(entry "$(setting advertised.listeners)" "$listener://")" "$2" "$properties" "${@:3}"
+server=$(entry "$(setting advertised.listeners)" "$listener://")
+seconds=$((latest_end - SECONDS))
+((seconds > 0)) || { echo "no time is left for $1" >&2 && exit 1; }
+{ errors=$(timeout -k $grace $seconds "$1" --bootstrap-server "$server" "$2" "$properties" "${@:3}" 2>&1 >&3); } 3>&1 && exit
+status=$?
+# cpgen quotes only the first lines.
+((SECONDS < latest_end)) || echo "$1 has not ended within $seconds s" >&2
+echo "$errors" >&2
+exit $status
