@@ -1,4 +1,4 @@
-//! A user's machine: a wrapper called `kubectl`, a credential plugin, and perhaps the gateway of `go/gateway` before the cluster.
+//! A user's machine: a wrapper called `kubectl`, a credential plugin, and perhaps nginx or the gateway of `go/gateway` before the cluster.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -13,6 +13,7 @@ use crate::real::applier::Applier;
 use crate::real::build;
 use crate::real::cluster::Cluster;
 use crate::real::cluster::process::{Process, wait};
+use crate::real::nginx::Nginx;
 use crate::real::platform::Platform;
 
 /// kubectl stays its child, and only it knows the kubeconfig.
@@ -62,6 +63,13 @@ impl<'c> Laptop<'c> {
             json!({ "server": cluster.ask(&["config", "view", "--minify", "-o", "jsonpath={..server}"])? }),
         )?;
         Ok(laptop)
+    }
+
+    pub(super) fn behind_nginx(cluster: &'c Cluster, name: &str, transport: Transport) -> Result<(Laptop<'c>, Nginx)> {
+        let laptop = Laptop::new(cluster, name, transport)?;
+        laptop.configure(json!({ "server": format!("https://{}", Nginx::ADDRESS) }))?;
+        let nginx = Nginx::start(cluster, &laptop.folder)?;
+        Ok((laptop, nginx))
     }
 
     fn new(cluster: &'c Cluster, name: &str, transport: Transport) -> Result<Laptop<'c>> {

@@ -13,6 +13,7 @@ mod gitops;
 mod governed;
 pub mod lanes;
 mod laptop;
+mod nginx;
 mod platform;
 pub mod prometheus;
 mod recorder;

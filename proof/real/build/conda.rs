@@ -21,3 +21,8 @@ pub fn programs(name: &str, packages: &str) -> Result<PathBuf> {
 pub fn kcat() -> Result<PathBuf> {
     Ok(programs("kcat", "kafkacat=1.7.1 librdkafka=2.13.2")?.join("kcat"))
 }
+
+/// Returns the path of nginx.
+pub(crate) fn nginx() -> Result<PathBuf> {
+    Ok(programs("nginx", "nginx=1.31.1")?.with_file_name("sbin").join("nginx"))
+}

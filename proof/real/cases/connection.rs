@@ -1,5 +1,5 @@
-//! The way to the API server, through `kubectl proxy` and without it. Each case has a wrapper, a plugin, an HTTP proxy and a URL
-//! with a path.
+//! The way to the API server, through `kubectl proxy` and without it. Each case has a wrapper, a plugin, and either nginx, or an
+//! HTTP proxy and a URL with a path.
 
 use std::io::{Read, Write};
 use std::process::Stdio;
@@ -12,7 +12,7 @@ use super::{Case, Shape, When};
 use crate::real::applier::Applier;
 use crate::real::cluster::Cluster;
 use crate::real::cluster::api::name;
-use crate::real::cluster::process::wait;
+use crate::real::cluster::process::{pipe, wait};
 use crate::real::laptop::Laptop;
 use crate::real::laptop::Transport::{self, Calls, Proxy};
 use crate::real::platform::Platform;
@@ -30,6 +30,7 @@ pub const CASES: &[Case] = &[
     case("connection::faults_by_calls", When::Long, |stand| faults(stand, Calls)),
     case("connection::prompts_by_proxy", When::Long, |stand| prompts(stand, Proxy)),
     case("connection::prompts_by_calls", When::Long, |stand| prompts(stand, Calls)),
+    case("connection::short_urls", When::LongNewest, short_urls),
 ];
 
 /// Returns a platform in a namespace of its own.
@@ -182,4 +183,23 @@ fn prompts(stand: &mut Stand, transport: Transport) -> Result<String> {
     }
     ensure!(terminal.wait()?.success() && shown.contains("nothing has been changed") && answers >= 2, "{shown}");
     Ok(format!("answered {answers} prompts"))
+}
+
+/// The life of 100 brokers behind nginx. These nodes refuse each `exec`, but nginx has seen its URL by then.
+fn short_urls(stand: &mut Stand) -> Result<String> {
+    let resources = json!({ "requests": { "cpu": "10m" }, "limits": { "memory": "2Gi" } });
+    let kafka = json!({ "replicas": 100, "placement": { "hosts": "preferred" }, "resources": resources });
+    let large = platform(stand, "urls", Proxy, &json!({ "kafka": kafka }))?;
+    stand.spend();
+    let (namespace, mut figures) = (large.namespace.as_str(), Vec::new());
+    for (transport, title) in [(Proxy, "proxy"), (Calls, "calls")] {
+        let (laptop, nginx) = Laptop::behind_nginx(&stand.cluster, title, transport)?;
+        laptop.apply(&large.changed(&json!({ "topics": { title: {} } })))?.ends(0, &["complete"])?;
+        let status = pipe(laptop.shell()?.args(["cpgen", "status", "-n", namespace]), "")?;
+        ensure!(status.text.contains("100"), "{status:?}");
+        let restart = ["restart", "orders-kafka-99", "-n", namespace, "--yes", "--accept", "unhealthy"];
+        laptop.cpgen(&restart)?.ends(0, &["1 of 1 restarted"])?;
+        figures.push(format!("by {title}: {}", nginx.check_urls()?));
+    }
+    Ok(figures.join(" | "))
 }

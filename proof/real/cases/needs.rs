@@ -107,6 +107,9 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
     if has_any(chosen, &["connection::"]) {
         build::go::build("gateway")?;
     }
+    if has_any(chosen, &["connection::short_urls", "roller::no_leader"]) {
+        build::conda::nginx()?;
+    }
     if has_any(chosen, &["helm::", "removing::", "pace::"]) {
         crate::helm::program()?;
     }
