@@ -22,6 +22,8 @@ pub struct Attempt {
     pub ports: BTreeMap<u64, Result<(), Failure>>,
     /// The ports over which the dialling node replicates, or reaches its quorum.
     pub needed: BTreeSet<u64>,
+    /// True if a request has got an answer. A port whose protocol is unknown gets only a connection, which the kernel accepts.
+    has_answer: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -82,7 +84,7 @@ impl Dials {
 
     /// True if some pod has got an answer from a port of this one.
     pub fn has_reached(&self, to: &Value) -> bool {
-        self.attempts.values().filter_map(|targets| targets.get(pod::name(to))).any(Attempt::has_succeeded)
+        self.attempts.values().filter_map(|targets| targets.get(pod::name(to))).any(|attempt| attempt.has_answer)
     }
 
     pub fn sockets(&self, pod: &Value, port: u64) -> Option<Sockets> {
@@ -103,7 +105,10 @@ impl Dials {
                     attempt.needed.extend(port.parse::<u64>());
                     continue;
                 }
-                [port, "0", "answer"] => (port, Ok(())),
+                [port, "0", step, ..] => {
+                    attempt.has_answer |= step == "answer";
+                    (port, Ok(()))
+                }
                 [port, "124", "answer"] => (port, Err(Failure::NoAnswer)),
                 [port, _, "size"] => (port, Err(Failure::DropsLargePackets)),
                 [port, _, "answer"] => (port, Err(Failure::Closed)),

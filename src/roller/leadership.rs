@@ -89,9 +89,10 @@ impl Platform {
         let leader = self.nodes.iter().position(|node| node.quorum == Some(quorum) && node.is_leader);
         let claimant = leader.filter(|leader| self.nodes[*leader].vote().is_some());
         let supporters = count(votes);
+        let has_unseen_voter = voters.clone().any(|voter| voter.is_unasked() || voter.silence().is_some());
         match claimant {
             Some(leader) if supporters >= majority || self.nodes[leader].commits => return Leadership::Claimed(leader),
-            None if count(&[Vote::CaughtUp]) >= majority => return Leadership::Witnessed(leader),
+            None if has_unseen_voter && count(&[Vote::CaughtUp]) >= majority => return Leadership::Witnessed(leader),
             _ => {}
         }
         let unasked = Vec::from_iter(voters.clone().filter(|voter| voter.is_ready).filter_map(Node::why_unasked));

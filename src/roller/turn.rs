@@ -192,6 +192,11 @@ impl Roll {
             let absence = absences.iter().find_map(|absence| absence.hindrance(pod, platform, goal));
             let absence = absence.filter(|_| !need(&platform.nodes[pod])).map(Turn::Wait);
             match absence.or_else(|| refused(pod, platform, waivers)) {
+                // The pod that is away explains best why this one is needed.
+                Some(Turn::Wait(pause)) if matches!(pause.obstacle, Obstacle::Need(_)) => {
+                    let awaited = pause.awaited.or(absences.first().map(|absence| absence.pod));
+                    refusals.push(Turn::Wait(Pause { awaited, ..pause }));
+                }
                 Some(turn) => refusals.push(turn),
                 None if absences.is_empty() => {
                     return Some(Turn::Stop(self.batch(pod, serving, platform, goal, waivers)));

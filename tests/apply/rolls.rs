@@ -130,7 +130,7 @@ fn hung_brokers_go_first_but_silence_alone_proves_nothing() {
 }
 
 #[test]
-fn a_broker_that_recovers_its_logs_stays_whatever_is_accepted() {
+fn a_broker_that_recovers_its_logs_stays_whatever_else_is_accepted() {
     let (lab, mut start) = lab(json!({}));
     kafka(&mut start).recovering = Some("orders-kafka-1");
     for line in COMMANDS {
@@ -260,7 +260,9 @@ fn a_spent_budget_holds_a_restart_back_and_no_apply_even_if_a_webhook_denies_evi
         budget["status"] = json!({ "disruptionsAllowed": 0 })
     });
     for mut world in [spent, denied] {
-        assert_eq!(lab.ends(&mut world, "restart kafka", 1, &["allows no eviction now"]).writes, 0);
+        let annotations = world.get(SET).unwrap()["metadata"]["annotations"].clone();
+        lab.ends(&mut world, "restart kafka", 1, &["allows no eviction now"]);
+        assert_eq!((&*stopped(&mut world), &world.get(SET).unwrap()["metadata"]["annotations"]), ("", &annotations));
         lab.ends(&mut world, "-f new.yaml", 0, &["nodes: 3 of 3 updated"]);
     }
 }

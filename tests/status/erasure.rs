@@ -62,7 +62,7 @@ fn each_partition_needs_a_live_leader_elsewhere() {
     site.crash("orders-kafka-1", "gone");
     refuses(&site, "disk-full", "has orders-kafka-1, which");
     site.controller("orders-kraft-0", "ActiveControllerCount", 0);
-    refuses(&site, "disk-full", "no controller is active");
+    refuses(&site, "disk-full", "the quorum has no leader");
     site.forbid("exec", "create", "pods/exec");
     refuses(&site, "disk-full", "you may not create pods/exec");
 }

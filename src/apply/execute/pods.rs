@@ -28,7 +28,7 @@ const TELL_HOOK: &str = "for _ in {1..8}; do \
 const END_TURNS: &str = "/tmp/turn";
 const END_WAIT: &str = "/tmp/stop";
 
-/// A process that hangs does not react to SIGTERM, and its grace period can be over an hour.
+/// A process that hangs, also in its start, does not react to SIGTERM, and its grace period can be over an hour.
 const GRACE_OF_HUNG: Duration = Duration::from_secs(30);
 
 /// The time for the kubelets to fetch a ConfigMap.
@@ -161,7 +161,9 @@ impl<'s> Stopper<'s> {
 
     fn remove(&mut self, node: usize, pod: &Value, sight: &Sight, is_first: bool) -> Result<Try> {
         let Session { cluster, console, .. } = self.session;
-        let hangs = sight.platform.hangs(&sight.platform.nodes[node]);
+        let node = &sight.platform.nodes[node];
+        let is_starting = !node.is_ready && node.vote().is_some() && !node.serves_partitions();
+        let hangs = is_starting || sight.platform.hangs(node);
         if is_first
             && pod::is_ready(pod)
             && !hangs

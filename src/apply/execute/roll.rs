@@ -129,7 +129,12 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
             self.show(again.is_none());
             Ok(again.map_or(Look::Complete, |again| Look::Waiting { state: steps.to_string(), again }))
         })?;
-        if is_complete { self.restore_leaders() } else { Err(self.stall(waiter.session.options.idle_timeout)) }
+        if is_complete {
+            return self.restore_leaders();
+        }
+        // A budget may have refused a stop that is noted already.
+        self.sight.iter().try_for_each(|sight| self.remember(&self.roll, sight))?;
+        Err(self.stall(waiter.session.options.idle_timeout))
     }
 
     /// Returns the time until the next turn, or `None` at the end.

@@ -13,7 +13,7 @@ use crate::observe::events::DELAY_SECONDS;
 use crate::observe::live::{Pod, Workload};
 use crate::observe::rollout::pods_of;
 use crate::observe::source::{Source, span};
-use crate::observe::{Observation, advice, pod, probes, roll};
+use crate::observe::{Observation, advice, pod, probes, recovery, roll};
 
 /// A restart is worth a warning for so many seconds.
 const RECENT: i64 = 3600;
@@ -100,6 +100,9 @@ pub fn unready(observation: &Observation, pod: &Value) -> Problem {
     if cause::needs_approval(pod, &observation.evidence) && roll::platform(observation).active_controller().is_lacking()
     {
         cause::AWAITS_CONTROLLER.clone_into(&mut cause.text);
+    }
+    if cause.trouble == Trouble::NotReady && recovery::of(observation, pod).known() == Some(&true) {
+        cause.trouble = Trouble::Recovers;
     }
     let (kind, text, fix) = match cause.trouble {
         Trouble::Unschedulable => (Kind::Unschedulable, "cannot be scheduled", ""),

@@ -87,16 +87,21 @@ pub fn awaited(log: &Log) -> Option<String> {
 pub fn recovery(log: &Log) -> Option<Quote> {
     let is_unclean =
         |line: &str| recovered_segment(line).is_some() || line.contains("no clean shutdown file was found");
-    if !log.text.lines().any(is_unclean) || has_loaded_logs(log) {
+    let is_start = |line: &str| line.contains("Loading logs from log dirs");
+    // Kafka reads its checkpoints before it says how it has been shut down.
+    let is_undecided = log.text.lines().any(is_start) && !log.text.contains("Skipping recovery");
+    let reason = if log.text.lines().any(is_unclean) { " after an unclean shutdown" } else { "" };
+    if reason.is_empty() && !is_undecided || has_loaded_logs(log) {
         return None;
     }
     let is_step = |line: &str| is_unclean(line) || loaded(line).is_some() || line.contains("[LogLoader ");
-    let (_, time) = log.lines().filter(|(line, _)| is_step(line)).last()?;
+    let (_, time) =
+        log.lines().filter(|(line, _)| is_step(line)).last().or(log.lines().find(|(line, _)| is_start(line)))?;
     let progress =
         log.text.lines().rev().find_map(loaded).map_or("no partition is done yet".to_owned(), |(_, (done, all))| {
             format!("{done} of {all} partitions are done")
         });
-    Some(Quote { text: format!("log recovery after an unclean shutdown: {progress}"), time })
+    Some(Quote { text: format!("log recovery{reason}: {progress}"), time })
 }
 
 pub fn has_loaded_logs(log: &Log) -> bool {

@@ -63,7 +63,7 @@ ask() {
     [ -n "$3" ] || exit 0
     printf %b "$3" >&3 && { [ -z "$4" ] || cat <<<"$4" >&3; } && read -rN 1 -u 3' - "$3" "$4" "$request" "$padding" 2>&1)
   set -- $?
-  if [[ $said == connected* ]]; then echo "$1 answer"; else echo "$1 connection ${said##*: }"; fi
+  if [[ $said == connected* && -n $request ]]; then echo "$1 answer"; else echo "$1 connection ${said##*: }"; fi
 }
 
 # greeting PROTOCOL PADDING: sets `request` to what Kafka answers before a login: ApiVersions, or the ClientHello of TLS 1.2 and 1.3.

@@ -155,8 +155,7 @@ fn node(observation: &Observation, Seat { pod, workload, is_settled }: &Seat) ->
 
 fn pulse(observation: &Observation, pod: &Value) -> Pulse {
     let entry = observation.interiors.get(pod::name(pod)).and_then(Fact::why);
-    // ZooKeeper is dialled without a request, and the kernel accepts connections for a frozen process too.
-    if pod::is_kafka_node(pod) && observation.dials.has_reached(pod) {
+    if observation.dials.has_reached(pod) {
         Pulse::Beats
     } else if observation.is_late(pod) && observation.frozen.contains(pod::name(pod)) {
         Pulse::Flat

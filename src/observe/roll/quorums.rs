@@ -58,9 +58,12 @@ fn may_follow(reading: &Metrics, leader: Option<u64>) -> bool {
 pub(super) fn add_kraft_votes(nodes: &mut [Node], readings: &[Option<&Metrics>], ids: &[Option<u64>]) {
     let members = Vec::from_iter((0..nodes.len()).filter(|index| nodes[*index].quorum == Some(Quorum::Kraft)));
     let offset = |index: usize| readings[index]?.count(RAFT_OFFSET);
+    // A leader that answers names itself.
+    let own_id = |index: usize| readings[index]?.count(RAFT_LEADER);
+    let id = |leader: usize| own_id(leader).or(ids[leader]);
     let followers = |leader: usize| {
         let others = members.iter().filter(|index| !nodes[**index].is_leader).filter_map(|index| readings[*index]);
-        others.filter(|reading| may_follow(reading, ids[leader])).count()
+        others.filter(|reading| may_follow(reading, id(leader))).count()
     };
     let is_unseen = |index: usize| matches!(nodes[index].process, Process::Silent { .. } | Process::Unasked(_));
     let candidates =
@@ -77,7 +80,9 @@ pub(super) fn add_kraft_votes(nodes: &mut [Node], readings: &[Option<&Metrics>],
             _ if reading.count(IS_ACTIVE).is_none() => Vote::None,
             _ if state(reading) == Some("observer") => Vote::Observer,
             _ if node.is_leader => Vote::CaughtUp,
-            Some(leader) if may_follow(reading, ids[leader]) => vote_of_follower(reading, readings[leader]),
+            Some(leader) if may_follow(reading, id(leader)) => vote_of_follower(reading, readings[leader]),
+            // Somebody sends it records.
+            _ if may_follow(reading, None) && is_fresh(reading) => Vote::Behind,
             _ => Vote::Leaderless,
         };
     }
@@ -97,6 +102,8 @@ fn vote_of_follower(follower: &Metrics, leader: Option<&Metrics>) -> Vote {
         Some(leader) if offset.map(|offset| offset + tolerance) >= leader.count(RAFT_OFFSET) => Vote::CaughtUp,
         None if is_fresh(follower) => Vote::CaughtUp,
         None if age > Some(CONTROLLER_LAG_SECONDS * 1000) => Vote::Leaderless,
+        // It has heard nothing since its start, and has the id of its leader from its disk.
+        _ if follower.samples(APPLIED_OFFSET).iter().any(|applied| applied.value < 0.0) => Vote::Leaderless,
         _ => Vote::Behind,
     }
 }

@@ -12,7 +12,7 @@ const MISSING_RIGHTS: [&[&str]; 6] = [
     &["pods/exec", "pods/log"],
     &["pods/eviction"],
     &["pods/eviction", "pods/delete"],
-    &["poddisruptionbudget.policy"],
+    &["event", "resourcequota"],
 ];
 const RESTART: &str = "restart --accept unhealthy";
 const REPAIR: &str = "-f all.yaml";

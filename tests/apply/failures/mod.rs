@@ -1,10 +1,11 @@
 //! Every small failure of a platform. The model knows the truth, and cpgen gets only raw answers.
 //!
 //! `decisions` takes each state from the answers to the decision. `commands` takes a seeded sample through whole commands, and
-//! `stories` has single cases with their messages.
+//! `stories` has single cases with their messages. `recorded` compares the model with real servers.
 
 mod commands;
 mod decisions;
+mod recorded;
 mod stories;
 
 use serde::Deserialize;

@@ -177,6 +177,15 @@ fn a_rollback_replaces_the_broken_pod_while_the_quorum_has_no_leader() {
     assert!(!world.truth().has_leader());
     run(&lab, &mut world, "rollback", 0, "kafka-2", "complete");
     assert!(world.truth().has_leader());
+
+    // This broker has registered, and has not become Ready.
+    let (lab, mut world) = platform(Layout::Separate, Shape::Usual);
+    lab.interrupt(&mut world, "-f brokers.yaml", "stopping orders-kafka-2");
+    world.step();
+    world.fail(&[(3, Frozen), (4, Frozen)]);
+    assert_eq!(harmful(&lab, &mut world, "rollback", 1, "kafka-2").1, [Harm::NoReturn]);
+    world.fail(&[(3, Healthy), (4, Healthy)]);
+    run(&lab, &mut world, "rollback", 0, "", "complete");
 }
 
 #[test]
@@ -313,5 +322,16 @@ fn an_external_quorum_is_not_checked() {
             "kafka-1",
             &format!("not checked: whether {title} has a leader"),
         );
+    }
+}
+
+#[test]
+fn only_a_server_that_would_ignore_sigterm_gets_a_short_grace_period() {
+    let (lab, start) = platform(Layout::Combined, Shape::Usual);
+    for (fault, is_short) in [(Starting, true), (Frozen, true), (Mute, false), (Lagging, false)] {
+        let mut world = start.clone();
+        world.fail(&[(1, fault)]);
+        run(&lab, &mut world, "-f all.yaml", 0, "kafka-1 kafka-2 kafka-0", "complete");
+        assert_eq!(world.truth().graces, Vec::from_iter(is_short.then(|| ("orders-kafka-1".to_owned(), 30))));
     }
 }

@@ -437,6 +437,13 @@ impl Kubectl for Memory {
         })
     }
 
+    fn delete_within(&self, namespace: &str, pod: &Value, grace: Duration) -> Result<()> {
+        if let Some(truth) = &mut self.state().world.truth {
+            truth.graces.push((text(pod, "/metadata/name").to_owned(), grace.as_secs()));
+        }
+        self.delete_seen(namespace, &[pod], Cascade::Background)
+    }
+
     fn evict(&self, _: &str, pod: &Value) -> Result<bool> {
         self.call(Moment::Write, |state| {
             state.allow("pods/eviction")?;

@@ -95,8 +95,9 @@ impl Truth {
         let is_cut = from != to && [from, to].iter().any(|server| matches!(server.condition, CutOff | Starting));
         let result = match to.condition {
             Lost => "124 connection ",
+            _ if listener == "-" && !matches!(from.condition, CutOff | Starting) => "0 connection connected",
             _ if is_of_quorum && is_cut => "124 connection ",
-            Frozen if listener != "-" => "124 answer",
+            Frozen => "124 answer",
             _ if is_of_quorum || to.serves_clients() => "0 answer",
             _ => "1 connection Connection refused",
         };
@@ -106,6 +107,7 @@ impl Truth {
     /// Returns the answer of Jolokia, or that to `srvr`.
     pub fn reply(&self, server: &Server) -> Reply {
         match server.condition {
+            Lost if !self.is_early => ("1", "bash: connect: No route to host".to_owned()),
             Frozen | Lost | Mute => ("124", String::new()),
             _ if self.has_zookeeper && server.is_voter => ("0", self.srvr(server)),
             _ => ("0", json!({ "value": self.beans(server) }).to_string()),
@@ -148,7 +150,7 @@ impl Truth {
         let index = self.find(&server.pod).unwrap();
         let (state, view) = match server.condition {
             _ if server.serves_clients() => (3, &server.view[..]),
-            Recovering => (2, &[][..]),
+            Recovering if self.has_zookeeper => (2, &[][..]),
             _ => (1, &[][..]),
         };
         let held = view.iter().filter(|partition| partition.replicas.contains(&index));
@@ -191,30 +193,31 @@ impl Truth {
         let last_leader = &self.servers[self.last_leader];
         let (state, leader) = match server.condition {
             _ if server.claims_lead => ("leader", json!(server.id)),
-            Starting => ("unattached", json!(-1)),
             _ if last_leader == server => ("prospective", json!(-1)),
             _ => ("follower", json!(last_leader.id)),
         };
         let age_seconds = match server.condition {
             _ if server.keeps_up() && self.has_leader() => 0,
+            Starting => 100,
             Lagging if !server.is_broker => 100,
             _ if self.is_early => 6,
             _ => 100,
         };
         let offset = if server.claims_lead { LEADER_OFFSET } else { LEADER_OFFSET - 2 * age_seconds };
         let is_stuck = server.claims_lead && !(server.votes() && self.has_quorum());
-        let committed = if is_stuck { offset - 12 } else { offset };
+        let applied = if server.condition == Starting { -1 } else { offset as i64 - 1 };
+        let committed = if is_stuck { applied - 12 } else { applied };
         let age_seconds = if server.claims_lead { 0 } else { age_seconds };
-        beans["kafka.controller:name=LastAppliedRecordOffset,type=KafkaController"] = json!({ "Value": offset - 1 });
-        beans["kafka.controller:name=LastCommittedRecordOffset,type=KafkaController"] =
-            json!({ "Value": committed - 1 });
+        beans["kafka.controller:name=LastAppliedRecordOffset,type=KafkaController"] = json!({ "Value": applied });
+        beans["kafka.controller:name=LastCommittedRecordOffset,type=KafkaController"] = json!({ "Value": committed });
         beans["kafka.server:type=raft-metrics"] = json!({ "current-state": state, "current-leader": leader });
         beans["kafka.log:name=LogEndOffset,partition=0,topic=__cluster_metadata,type=Log"] = json!({ "Value": offset });
         beans["kafka.controller:name=LastAppliedRecordLagMs,type=KafkaController"] =
             json!({ "Value": age_seconds * 1000 + 300 });
     }
 
-    /// Returns the output of `kafka-topics --describe` if it asks this broker.
+    /// Returns the output of `kafka-topics --describe` if it asks this broker. Without a quorum, the real tool hangs or
+    /// gives this outdated answer, which is the worse.
     pub fn topics(&self, broker: usize) -> Result<String, &'static str> {
         if self.lacks_memory {
             return Err("its memory limit leaves only 90 MiB for kafka-topics");

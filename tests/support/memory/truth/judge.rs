@@ -27,8 +27,9 @@ impl Truth {
                 partition.in_sync.iter().filter(|other| **other != index && self.servers[**other].serves_clients());
             partition.in_sync.contains(&index) && others.count() < partition.min_isr.min(partition.replicas.len() - 1)
         });
+        let is_last_of = |counts: fn(&Server) -> bool| counts(server) && self.count(counts) <= self.needed_voters();
         let ends_quorum =
-            self.has_quorum() && server.keeps_up() && self.count(Server::keeps_up) <= self.needed_voters();
+            self.has_quorum() && is_last_of(Server::keeps_up) || self.has_leader() && is_last_of(Server::votes);
         let is_stranded = server.serves_clients() && !self.has_controller();
         let harms = [
             (Harm::BelowMinIsr, server.serves_clients() && ends_writes),

@@ -93,6 +93,8 @@ pub struct Truth {
     /// The pods that have been stopped, in order, and what that has caused.
     pub stopped: Vec<String>,
     pub harms: Vec<(String, Harm)>,
+    /// The pods that have been deleted with a grace period of their own, and its seconds.
+    pub graces: Vec<(String, u64)>,
 }
 
 const STEPS_TO_JOIN: u32 = 4;
@@ -135,6 +137,13 @@ impl Truth {
         let number = self.partitions.iter().filter(|partition| partition.topic == topic).count();
         let (leader, replicas, in_sync) = (Some(replicas[0]), replicas.to_vec(), replicas.to_vec());
         self.partitions.push(Partition { topic, number, replicas, in_sync, leader, min_isr });
+    }
+
+    /// Chooses the leader of a healthy quorum, and with ZooKeeper the controller.
+    pub fn appoint(&mut self, leader: usize, controller: Option<usize>) {
+        self.servers.iter_mut().for_each(|server| server.claims_lead = false);
+        (self.last_leader, self.last_controller) = (leader, controller.unwrap_or_default());
+        self.step();
     }
 
     fn count(&self, is_counted: impl Fn(&Server) -> bool) -> usize {
