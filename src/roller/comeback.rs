@@ -22,7 +22,7 @@ pub(crate) struct StoppedPod {
 #[serde(rename_all = "lowercase")]
 enum Fitness {
     Working,
-    /// It served, but was not Ready, was out of sync, or had no controller.
+    /// It served, but was not Ready, was out of sync, or was out of touch with its quorum.
     Impaired,
     Broken,
 }

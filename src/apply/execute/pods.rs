@@ -28,7 +28,7 @@ const TELL_HOOK: &str = "for _ in {1..8}; do \
 const END_TURNS: &str = "/tmp/turn";
 const END_WAIT: &str = "/tmp/stop";
 
-/// A process that hangs, also in its start, does not react to SIGTERM, and its grace period can be over an hour.
+/// A process that hangs, also in its start, may not react to SIGTERM, and its grace period can be over an hour.
 const GRACE_OF_HUNG: Duration = Duration::from_secs(30);
 
 /// The time for the kubelets to fetch a ConfigMap.

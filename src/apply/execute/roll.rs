@@ -415,14 +415,19 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
     /// Returns the error that ends a wait.
     fn stall(&self, waited: Duration) -> Error {
         let Rolling { waiter, roll, goal, checks, targets, .. } = self;
-        let (approval, mut ways_on) = (&self.approval.borrow(), Vec::new());
-        if let (Some(pause), Some(sight)) = (&self.pause, &self.sight) {
-            let now = self.progress.last_turn;
-            let offer = with_waivers(approval, checks, goal, |waivers| roll.offer(&sight.platform, goal, waivers, now));
-            ways_on.extend(stall::way_back(pause, sight, roll, targets, waiter));
-            ways_on.extend(stall::acceptances(&offer, sight, targets, checks, approval));
-        }
-        stall::error(waiter.session, waited, self.why(), &ways_on)
+        let (Some(pause), Some(sight)) = (&self.pause, &self.sight) else {
+            return stall::error(waiter.session, waited, self.why(), None, None);
+        };
+        let (approval, now) = (&self.approval.borrow(), self.progress.last_turn);
+        let offer = with_waivers(approval, checks, goal, |waivers| roll.offer(&sight.platform, goal, waivers, now));
+        let acceptances = stall::acceptances(&offer, sight, targets, checks, approval);
+        stall::error(
+            waiter.session,
+            waited,
+            self.why(),
+            stall::way_back(pause, sight, roll, targets, waiter),
+            acceptances,
+        )
     }
 
     /// Kafka would do this by itself within `leader.imbalance.check.interval.seconds`, so a failure is only a note.

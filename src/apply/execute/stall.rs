@@ -11,18 +11,25 @@ use crate::apply::session::Session;
 use crate::observe::{Sight, roll};
 use crate::roller::{Obstacle, Offer, Pause, Roll};
 
-/// `ways_on` are further sentences.
-pub fn error(Session { cluster, options, .. }: &Session, waited: Duration, why: &str, ways_on: &[String]) -> Error {
-    let first = format!(
-        "no progress for {} s, so no further pod stops{}{}. Repair what `cpgen status {} -n {}` shows, and {}",
-        waited.as_secs(),
-        if why.is_empty() { "" } else { ": " },
-        why.trim_end_matches('.'),
+/// The last two arguments are the sentences of [`way_back`] and [`acceptances`].
+pub fn error(
+    session: &Session,
+    waited: Duration,
+    why: &str,
+    way_back: Option<String>,
+    acceptances: Option<String>,
+) -> Error {
+    let Session { cluster, options, .. } = session;
+    let (seconds, separator) = (waited.as_secs(), if why.is_empty() { "" } else { ": " });
+    let cause = format!("no progress for {seconds} s, so no further pod stops{separator}{}", why.trim_end_matches('.'));
+    let repair = format!(
+        "{} what `cpgen status {} -n {}` shows, and {}",
+        if way_back.is_some() { "To go on, repair" } else { "Repair" },
         cluster.platform,
         cluster.namespace,
         options.repeat(),
     );
-    Error::Stopped([&[first], ways_on].concat().join(". "))
+    Error::Stopped(Vec::from_iter([Some(cause), way_back, Some(repair), acceptances].into_iter().flatten()).join(". "))
 }
 
 /// Returns the sentence about a replaced pod that the change has broken, or may have.

@@ -74,8 +74,10 @@ impl Answers {
             );
             features.extend(metrics(output));
         }
+        // Of a combined node, the port of its broker counts.
         let is_open = |dial: &str| {
-            ["9091 0 ", "2181 0 ", "9093 0 "].iter().any(|start| dial.lines().any(|line| line.starts_with(start)))
+            let result = |port| dial.lines().find_map(|line| line.strip_prefix(port));
+            ["9091 ", "2181 ", "9093 "].into_iter().find_map(result).unwrap().starts_with("0 ")
         };
         features.extend(self.dial.iter().map(|dial| format!("its port works: {}", is_open(dial))));
         for words in ["recovered for __cluster_metadata", "recovered for orders", "no clean shutdown file"] {
