@@ -2,6 +2,7 @@
 
 mod admission;
 mod alerting;
+mod answers;
 mod applications;
 mod applying;
 mod applying_model;
@@ -157,6 +158,7 @@ pub const CASES: &[&[Case]] = &[
     minimal_plans::CASES,
     operating::CASES,
     roller::CASES,
+    answers::CASES,
     approval::CASES,
     removing::CASES,
     planning::CASES,
