@@ -88,17 +88,21 @@ fn no_pod_is_stopped_twice() {
 #[test]
 fn what_has_happened_meanwhile_stops_the_write() {
     let roll = json!({ "kafka": { "podAnnotations": { "a": "b" } } });
-    for (new, line) in [(roll, APPLY), (json!({}), "restart orders-kafka-1 --yes")] {
+    let restart = "restart orders-kafka-1 --yes";
+    // A restart first notes the pod on its StatefulSet, and then evicts it.
+    for (new, line, number) in [(roll, APPLY, 0), (json!({}), restart, 0), (json!({}), restart, 1)] {
         let trial = Trial::new(json!({}), new, line);
-        let write = trial.writes()[0];
+        let write = trial.writes()[number];
         for (event, reason) in [(Event::LoseLease, "lost its lock"), (Event::DeletePvc, "disk0-orders-kafka-1")] {
             // The outage begins at the write, or within the look before it.
             for moment in write - 2..=write {
                 let outage = Outage { length: MINUTE, has_effect: false, meanwhile: Some(event.clone().into()) };
                 let (outcome, world) = trial.run(moment, outage);
                 assert!(outcome.code == Some(1) && outcome.said.contains(reason), "at {moment}: {}", outcome.said);
-                for name in ["statefulset.apps/orders-kafka", "pod/orders-kafka-1"] {
-                    assert_eq!(world.get(name), trial.start.get(name), "{}", outcome.said);
+                let of_set = if line == APPLY { "" } else { "/spec" };
+                for (name, part) in [("statefulset.apps/orders-kafka", of_set), ("pod/orders-kafka-1", "")] {
+                    let [after, before] = [&world, &trial.start].map(|world| world.get(name).unwrap().pointer(part));
+                    assert_eq!(after, before, "{}", outcome.said);
                 }
             }
         }

@@ -214,17 +214,17 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         })
     }
 
-    /// Before it repeats the patch, it sees that the roll can still begin.
+    /// After an outage, it sees that the roll can still begin.
     fn hold(&mut self, set: &ObjectRef, patch: &Value) -> Result<()> {
         let session @ Session { cluster, .. } = self.session;
         session.patience().repeat(|attempt| {
-            if attempt == Attempt::Repeated {
-                self.pass(Gate::Restarts)?;
-            }
-            let mut patch = patch.clone();
+            let (mut patch, is_stale) = (patch.clone(), session.begin_look());
             // What an ended roll has noted says nothing about this change.
             if !cluster.get(std::slice::from_ref(set))?.iter().any(hold::is_held) {
                 patch["metadata"]["annotations"][stopped::ANNOTATION] = Value::Null;
+            }
+            if attempt == Attempt::Repeated || is_stale() {
+                self.pass(Gate::Restarts)?;
             }
             Ok(cluster.kubectl.patch(&cluster.namespace, set, &Patch::Merge(patch))?)
         })
