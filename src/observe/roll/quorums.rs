@@ -7,7 +7,7 @@ use crate::observe::limits::{CONTROLLER_LAG_RECORDS, CONTROLLER_LAG_SECONDS};
 use crate::observe::metrics::{APPLY_LAG, IS_ACTIVE, Metrics, RAFT_LEADER, RAFT_OFFSET, RAFT_STATE};
 use crate::observe::read::surroundings::SERVICE;
 use crate::observe::{Observation, pod};
-use crate::roller::{Node, Process, Quorum, Vote};
+use crate::roller::{Node, Process, Pulse, Quorum, Vote};
 
 /// Even an idle leader writes two records a second. A voter that is cut off goes on calling itself a follower, so only the age of
 /// its last record shows that it hears nothing.
@@ -71,6 +71,7 @@ pub(super) fn add_kraft_votes(nodes: &mut [Node], readings: &[Option<&Metrics>],
     let leader = candidates.max_by_key(|index| {
         (readings[*index].is_some_and(commits), followers(*index), nodes[*index].is_leader, offset(*index))
     });
+    let is_leader_alive = leader.is_some_and(|leader| nodes[leader].pulse == Pulse::Beats);
     for &index in &members {
         let node = &mut nodes[index];
         node.is_leader = leader == Some(index);
@@ -80,7 +81,9 @@ pub(super) fn add_kraft_votes(nodes: &mut [Node], readings: &[Option<&Metrics>],
             _ if reading.count(IS_ACTIVE).is_none() => Vote::None,
             _ if state(reading) == Some("observer") => Vote::Observer,
             _ if node.is_leader => Vote::CaughtUp,
-            Some(leader) if may_follow(reading, id(leader)) => vote_of_follower(reading, readings[leader]),
+            Some(leader) if may_follow(reading, id(leader)) => {
+                vote_of_follower(reading, readings[leader], is_leader_alive)
+            }
             // Somebody sends it records.
             _ if may_follow(reading, None) && is_fresh(reading) => Vote::Behind,
             _ => Vote::Leaderless,
@@ -94,14 +97,14 @@ fn commits(reading: &Metrics) -> bool {
     is_fresh(reading) && offsets.is_some_and(|(committed, applied)| committed + 1 >= applied)
 }
 
-fn vote_of_follower(follower: &Metrics, leader: Option<&Metrics>) -> Vote {
+fn vote_of_follower(follower: &Metrics, leader: Option<&Metrics>, is_leader_alive: bool) -> Vote {
     let (offset, age) = (follower.count(RAFT_OFFSET), follower.count(APPLY_LAG));
     // The nodes answer at different moments, so a follower that gets records may seem to lack some.
     let tolerance = if age > Some(FRESH_MILLIS) { 0 } else { CONTROLLER_LAG_RECORDS };
     match leader {
         Some(leader) if offset.map(|offset| offset + tolerance) >= leader.count(RAFT_OFFSET) => Vote::CaughtUp,
         None if is_fresh(follower) => Vote::CaughtUp,
-        None if age > Some(CONTROLLER_LAG_SECONDS * 1000) => Vote::Leaderless,
+        None if !is_leader_alive && age > Some(CONTROLLER_LAG_SECONDS * 1000) => Vote::Leaderless,
         // It has heard nothing since its start, and has the id of its leader from its disk.
         _ if follower.samples(APPLIED_OFFSET).iter().any(|applied| applied.value < 0.0) => Vote::Leaderless,
         _ => Vote::Behind,
