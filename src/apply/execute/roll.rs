@@ -200,7 +200,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
                 (self.progress.reason, self.pause) = (pause.reason.clone(), Some(pause));
             }
         }
-        if sight.observation.objects.is_empty() && self.roll.batches > 0 {
+        if self.roll.batches > 0 && (0..sight.platform.nodes.len()).all(|node| sight.workload(node).is_none()) {
             return Err(Error::Stopped(format!("somebody has removed the platform {}", cluster.platform)));
         }
         self.sight = Some(sight);
