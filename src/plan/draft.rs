@@ -12,7 +12,7 @@ use super::edge::Transition;
 use super::format::{Action, Edge, Plan, Risk, Rollback, Stage};
 use super::pins::Pins;
 use super::step::{Actions, Back, Foreign, Step, Way};
-use super::{Folder, Request, Side, UNPLANNABLE, Written, actions, edit, file_key, format, only};
+use super::{Folder, Request, Side, UNPLANNABLE, Written, actions, edit, file_key, format, only, pace};
 use crate::change::accept;
 use crate::check::Checked;
 use crate::manifest::{Object, is_carried_values, is_same_platform};
@@ -214,6 +214,7 @@ impl<'a> Draft<'a> {
             true => self.target.clone(),
             false => Arc::new(self.render(&step, Arc::new(side), None)?),
         };
+        let state = self.at_careful_pace(&step, state)?;
         let before = std::mem::replace(&mut self.now, state.clone());
         if self.style == Style::Change && step.task.is_none() {
             if !step.is_kept && is_same_platform(state.checked.objects(), before.checked.objects()) {
@@ -230,6 +231,17 @@ impl<'a> Draft<'a> {
         };
         self.stages.push(Drafted { step, state: state.passed(), checked });
         Ok(())
+    }
+
+    /// Gives a stage the more careful roll settings, unless that would add a stage to a change that has none, or fill an empty one.
+    fn at_careful_pace(&mut self, step: &Step, state: Arc<State>) -> Result<Arc<State>, Findings> {
+        let Some(side) = pace::careful(&state.side, [&self.start.side, &self.target.side]) else { return Ok(state) };
+        let equals = |other: &State| is_same_platform(state.objects(), other.objects());
+        let is_end = equals(&self.target) && (self.stages.is_empty() || state.nodes() == self.now.nodes());
+        match self.style == Style::Released || is_end || equals(&self.now) {
+            true => Ok(state),
+            false => self.render(step, Arc::new(side), None).map(Arc::new),
+        }
     }
 
     /// Lets the last stage be the target, without a Job of the plan.

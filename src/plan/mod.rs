@@ -11,6 +11,7 @@ pub(crate) mod folder;
 pub(crate) mod format;
 mod kind;
 mod observed;
+mod pace;
 mod page;
 mod pins;
 mod restore;

@@ -316,3 +316,21 @@ fn every_edge_between_random_platforms_is_what_diff_says() {
     let planned = (0..pairs).filter(|seed| check_plan(*seed)).count();
     assert!(planned >= usize::from(pairs) * 7 / 8);
 }
+
+#[test]
+fn the_more_careful_roll_settings_hold_in_each_stage_that_restarts_nodes() {
+    let (quick, careful) = ("rollout: { batch: 2 }, minReadySeconds: 5", "minReadySeconds: 90");
+    let values = |version: &str, kafka: &str| {
+        format!("platform: {{ version: {version}, metadata: kraft }}\nkafka: {{ {kafka} }}")
+    };
+    for (old, new) in [(quick, careful), (careful, quick)] {
+        let tuned = format!("{new}, config: {{ num.io.threads: 4 }}");
+        let (folder, run) = plan(&values("7.9.2", old), &values("8.3.2", &tuned), &[]);
+        assert!(stages(&folder).starts_with("new-controllers new-brokers"), "{}", run.stderr);
+        for stage in list(&file(&folder)["stages"]).iter().filter(|stage| !list(&stage["restarts"]).is_empty()) {
+            let set = folder.read(&format!("plan/{}/kafka/statefulset.yaml", text(&stage["folder"])));
+            assert!(set.contains("minReadySeconds: 90") && !set.contains("roll-batch"), "{}", stage["folder"]);
+        }
+        assert_eq!(stages(&plan(&values("8.3.2", old), &values("8.3.2", &tuned), &[]).0), "apply");
+    }
+}
