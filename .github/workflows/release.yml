@@ -68,15 +68,20 @@ jobs:
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           image=ghcr.io/${GITHUB_REPOSITORY,,}
           echo "name=$image" >>"$GITHUB_OUTPUT"
+          version=${GITHUB_REF_NAME#v}
+          # publish OUTPUT TARGET FLAG...
           publish() {
-            docker buildx build . --file .ci/release/Containerfile --target "$1" --tag "$image:$2" --tag "$image:$3" \
+            docker buildx build . --file .ci/release/Containerfile --target "${@:2}" \
               --platform linux/amd64,linux/arm64 --label "org.opencontainers.image.source=$REPOSITORY" \
               --metadata-file "$1.json" --push
             echo "$1=$(jq -r '."containerimage.digest"' "$1.json")" >>"$GITHUB_OUTPUT"
           }
-          publish binary "${GITHUB_REF_NAME#v}" latest
-          publish shell "${GITHUB_REF_NAME#v}-shell" shell
-          publish runner "${GITHUB_REF_NAME#v}-runner" runner
+          publish binary binary --tag="$image":{"$version",latest}
+          publish shell shell --tag="$image":{"$version"-,}shell
+          publish runner-old runner --build-arg KUBECTL=v1.31.0 --tag="$image:$version"-runner-1.{30..32}
+          publish runner-middle runner --build-arg KUBECTL=v1.34.0 --tag="$image:$version"-runner-1.{33..34}
+          publish runner runner --build-arg KUBECTL=v1.36.0 --tag="$image:$version"-runner-1.{35..37} \
+            --tag="$image":{"$version"-,}runner
 
       - name: Sign where the archives come from
         uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
@@ -103,6 +108,20 @@ jobs:
         with:
           subject-name: ${{ steps.images.outputs.name }}
           subject-digest: ${{ steps.images.outputs.runner }}
+          push-to-registry: true
+          create-storage-record: false
+      - name: Sign where the image of the runner with the middle kubectl comes from
+        uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ steps.images.outputs.name }}
+          subject-digest: ${{ steps.images.outputs.runner-middle }}
+          push-to-registry: true
+          create-storage-record: false
+      - name: Sign where the image of the runner with the old kubectl comes from
+        uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ steps.images.outputs.name }}
+          subject-digest: ${{ steps.images.outputs.runner-old }}
           push-to-registry: true
           create-storage-record: false
 

@@ -193,12 +193,14 @@ fn named_keys_exist() {
 }
 
 #[test]
-fn the_runners_image_has_the_kubectl_that_its_page_names() {
-    let read = |path: &str| fs::read_to_string(project(path)).expect(path);
-    let image = read(".ci/release/Containerfile");
-    let version = image.lines().find_map(|line| line.strip_prefix("ARG KUBECTL=v1.")).expect("a version of kubectl");
-    let minor: u32 = version.split('.').next().and_then(|minor| minor.parse().ok()).expect("a minor version");
-    let page = read("docs/gitops.md");
-    assert!(page.contains(&format!("kubectl 1.{minor},")));
-    assert!(page.contains(&format!("Kubernetes 1.{} to 1.{}", minor - 1, minor + 1)));
+fn each_supported_kubernetes_has_a_runner_image_whose_kubectl_supports_it() {
+    let workflow = fs::read_to_string(project(".github/workflows/release.yml")).expect("the workflow");
+    let mut tagged = Vec::new();
+    for line in workflow.lines().filter(|line| line.contains("KUBECTL=")) {
+        let minor = |before: &str| line.split_once(before).unwrap().1[..2].parse::<u32>().unwrap();
+        let minors = minor("-runner-1.{")..=minor("..");
+        assert!(minors.clone().all(|one| one.abs_diff(minor("KUBECTL=v1.")) <= 1), "{line}");
+        tagged.extend(minors);
+    }
+    assert_eq!(tagged, Vec::from_iter(kube_verdict::schema::Minor::all().map(|minor| minor.number())));
 }
