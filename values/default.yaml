@@ -733,6 +733,10 @@ kafka:
     # Seconds that a stopping node of `kafka.pools` waits at most while partitions are under-replicated or the
     # quorum needs it. They are added to its grace period, unless it has `shutdownNoticeSeconds`.
     poolHoldSeconds: 3600
+    # Close the PodDisruptionBudget while Kafka cannot spare a pod, so that node drains wait: a broker or
+    # controller that has fallen behind turns not Ready. Changing it restarts the controllers or ZooKeeper,
+    # whose probes then run every 5 seconds.
+    closeBudget: false
   # A Job that spreads the partitions over the brokers. Plans that move partitions take their throttle from here
   # too.
   rebalance:

@@ -17,6 +17,7 @@ kraft:
 kafka:
   replicas: 3
   resources: { requests: { cpu: "2" }, limits: { memory: 8Gi } }
+  rollGate: { closeBudget: true } # node drains wait while Kafka cannot spare a pod
   storage: { disk0: { size: 500Gi } }
 
 schemaRegistry:

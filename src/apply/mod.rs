@@ -64,6 +64,8 @@ pub(crate) struct Options {
     pub colour: bool,
     /// True in the GitOps runner, whose users make commits and type no commands.
     pub is_runner: bool,
+    /// `gitops.runner.alwaysRoll`, in the runner.
+    pub always_rolls: bool,
 }
 
 impl Options {

@@ -109,6 +109,7 @@ impl Prepared {
             field_manager: args.field_manager.clone(),
             idle_timeout: args.timeout,
             is_runner: false,
+            always_rolls: false,
             colour: output.colour,
         };
         Ok(Prepared { work, target, options, templates, exceptions })

@@ -148,6 +148,7 @@ impl Operation {
             field_manager,
             idle_timeout: consent.timeout,
             is_runner: false,
+            always_rolls: false,
             colour: output.colour,
         };
         Ok(Operation {

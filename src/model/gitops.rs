@@ -35,6 +35,10 @@ pub struct Runner {
     /// The runner gives up after so many seconds without progress. Unset: 600 for Argo CD, and 1800 for Flux.
     #[serde(default)]
     pub timeout_seconds: Option<Count>,
+    /// The runner rolls every commit that restarts a broker, controller or ZooKeeper, and a revert does not wait for a broken pod.
+    /// Its Role may then evict pods. `false`: Kubernetes rolls a healthy platform, so that overlays keep working.
+    #[serde(default)]
+    pub always_roll: bool,
 }
 
 /// A tool that applies manifests from Git.
@@ -59,6 +63,7 @@ pub(crate) struct ResolvedRunner {
     pub has_own_resources: bool,
     /// In seconds.
     pub timeout: Option<u32>,
+    pub always_rolls: bool,
 }
 
 /// The `app.kubernetes.io/name` of the objects of the runner.
@@ -67,7 +72,11 @@ pub(crate) const RUNNER: &str = "runner";
 /// Returns the version of cpgen in a reference such as `cpgen:0.5.0-runner`. Other images may have numbers of their own.
 fn version_of(image: &str) -> Option<&str> {
     let (name, tag) = image.split('@').next()?.rsplit('/').next()?.split_once(':')?;
-    let version = tag.strip_suffix("-runner").or((name == "cpgen").then_some(tag))?.trim_start_matches('v');
+    let version = tag
+        .split_once("-runner")
+        .map(|(version, _)| version)
+        .or((name == "cpgen").then_some(tag))?
+        .trim_start_matches('v');
     let is_version = version.split('.').count() == 3 && version.split('.').all(|part| part.parse::<u32>().is_ok());
     is_version.then_some(version)
 }
@@ -124,5 +133,13 @@ pub(super) fn resolve(context: &Context, findings: &mut Findings) -> Option<Reso
     kube_verdict::drop_nulls(&mut pod);
     let annotations = values.defaults.annotations.clone().unwrap_or_default();
     let (has_own_resources, timeout) = (runner.resources.is_some(), runner.timeout_seconds.map(|seconds| seconds.0));
-    Some(ResolvedRunner { tool: runner.tool, labels, annotations, pod, has_own_resources, timeout })
+    Some(ResolvedRunner {
+        tool: runner.tool,
+        labels,
+        annotations,
+        pod,
+        has_own_resources,
+        timeout,
+        always_rolls: runner.always_roll,
+    })
 }

@@ -1,6 +1,5 @@
 //! What to do about a cause that Kubernetes or a log names.
 
-use super::cause::UNKNOWN;
 use super::health::Kind;
 
 /// A cause that users meet often.
@@ -119,9 +118,6 @@ const ADVICE: &[Advice] = &[
 ];
 
 pub fn about(cause: &str) -> Option<&'static Advice> {
-    if cause.starts_with(UNKNOWN) {
-        return None;
-    }
     let cause = cause.to_lowercase();
     ADVICE.iter().find(|advice| advice.signs.iter().all(|sign| cause.contains(sign)))
 }

@@ -56,6 +56,18 @@ pub struct Cause {
     pub trouble: Trouble,
     pub text: String,
     pub source: Source,
+    /// True if `text` only says what is known.
+    pub is_unknown: bool,
+}
+
+impl Cause {
+    fn new(trouble: Trouble, text: impl Into<String>, source: Source) -> Cause {
+        Cause { trouble, text: text.into(), source, is_unknown: false }
+    }
+
+    fn into_unknown(self) -> Cause {
+        Cause { text: format!("{UNKNOWN}; {}", self.text), is_unknown: true, ..self }
+    }
 }
 
 /// The log that explains a pod.
@@ -120,15 +132,15 @@ struct Inquiry<'i> {
 
 impl Inquiry<'_> {
     fn by_state(&self, trouble: Trouble, text: impl Into<String>) -> Cause {
-        Cause { trouble, text: text.into(), source: Source::current("the state of the pod") }
+        Cause::new(trouble, text, Source::current("the state of the pod"))
     }
 
     fn by_event(&self, trouble: Trouble, warning: Warning) -> Cause {
-        Cause { trouble, text: warning.message.to_owned(), source: Source::at("an event", warning.time, self.now) }
+        Cause::new(trouble, warning.message, Source::at("an event", warning.time, self.now))
     }
 
     fn by_log(&self, trouble: Trouble, Quote { text, time }: Quote) -> Cause {
-        Cause { trouble, text, source: log_of(self.pod, time, self.now) }
+        Cause::new(trouble, text, log_of(self.pod, time, self.now))
     }
 
     fn log(&self) -> Option<&Log> {
@@ -140,10 +152,10 @@ impl Inquiry<'_> {
         let Some(log) = self.log() else {
             let reason = self.evidence.logs.get(pod::name(self.pod)).and_then(Fact::reason);
             let because = reason.map(|reason| format!(", because {reason}")).unwrap_or_default();
-            return self.by_state(trouble, format!("{UNKNOWN}; {known}its log has not been read{because}"));
+            return self.by_state(trouble, format!("{known}its log has not been read{because}")).into_unknown();
         };
         let Quote { text, time } = failure::ending(log);
-        self.by_log(trouble, Quote { text: format!("{UNKNOWN}; {known}{text}"), time })
+        self.by_log(trouble, Quote { text: format!("{known}{text}"), time }).into_unknown()
     }
 
     fn warnings(&self) -> impl Iterator<Item = Warning<'_>> {
@@ -211,14 +223,13 @@ impl Inquiry<'_> {
         let probe = probe.filter(|probe| !probe.message.is_empty() && !probe.message.contains("refused"));
         if let Some(log) = self.log() {
             if let Some(Quote { text, time }) = log::recovery(log) {
-                let (trouble, text) = match time.map(|time| self.now - time) {
+                return match time.map(|time| self.now - time) {
                     Some(pause @ RECOVERY_STEP_SECONDS..) => {
-                        let pause = span(pause.unsigned_abs());
-                        (Trouble::StuckInRecovery, format!("{UNKNOWN}; no progress for {pause} in its {text}"))
+                        let text = format!("no progress for {} in its {text}", span(pause.unsigned_abs()));
+                        self.by_log(Trouble::StuckInRecovery, Quote { text, time }).into_unknown()
                     }
-                    _ => (Trouble::Recovers, text),
+                    _ => self.by_log(Trouble::Recovers, Quote { text, time }),
                 };
-                return self.by_log(trouble, Quote { text, time });
             }
             if let Some(text) = log::awaited(log) {
                 return self.by_log(Trouble::Waits, Quote { text, time: log.last_time() });
@@ -238,18 +249,14 @@ impl Inquiry<'_> {
             Some(Quote { text: complaint, time }) => {
                 self.by_log(Trouble::Crashes, Quote { text: format!("{text}; its log says: {complaint}"), time })
             }
-            None => Cause {
-                trouble: Trouble::StartsTooSlowly,
-                text,
-                source: Source::at("the state of the pod", ended, self.now),
-            },
+            None => Cause::new(Trouble::StartsTooSlowly, text, Source::at("the state of the pod", ended, self.now)),
         }
     }
 
     fn ended(&self, container: Container, end: Exit) -> Cause {
         if end.is_out_of_memory() {
             let source = Source::at("the state of the pod", pod::seconds(end.finished_at), self.now);
-            return Cause { trouble: Trouble::OutOfMemory, text: out_of_memory(self.pod, container), source };
+            return Cause::new(Trouble::OutOfMemory, out_of_memory(self.pod, container), source);
         }
         let logged = |log: &Log| match log.latest_after("error: ") {
             // The runner also quotes the Jobs of stages, whose failures may have been retried.
@@ -326,7 +333,7 @@ pub fn suspects<'v>(object: &Value, pods: &'v [Value]) -> Vec<&'v Value> {
 pub fn explain_controller(object: &Value, pods: &[Value], events: &[Value], now: i64) -> Option<Cause> {
     /// A controller tries again at least so often.
     const RETRY_SECONDS: i64 = 1000;
-    let cause = |text: &str, source| Cause { trouble: Trouble::CannotStart, text: shortened(text), source };
+    let cause = |text: &str, source| Cause::new(Trouble::CannotStart, shortened(text), source);
     if let Some(condition) = Workload(object).replica_failure().or(Job(object).failure()) {
         return Some(cause(condition, Source::current(&format!("the state of {}", pod::name(object)))));
     }

@@ -103,6 +103,8 @@ pub(crate) struct Evidence {
     pub start_logs: BTreeMap<String, Fact<Log>>,
     /// Why a stopping pod waits, by pod.
     pub holds: BTreeMap<String, String>,
+    /// The seconds until its hook gives up, by pod.
+    pub hook_seconds: BTreeMap<String, u64>,
     /// What keeps the process of a silent pod from running, by pod.
     pub stalls: BTreeMap<String, Stall>,
 }
@@ -154,10 +156,11 @@ impl Observation {
         pod::is_ready(pod) && !self.frozen.contains(pod::name(pod))
     }
 
-    /// True if others may expect an answer from a pod. A broker serves before it is Ready, and can fail its probe while it serves.
+    /// True if others may expect an answer from a pod. A broker serves before it is Ready, and while its probe fails or its hook waits.
     fn serves(&self, pod: &Value) -> bool {
         let state = self.reading(pod).and_then(|reading| reading.count(health::kafka::STATE));
-        self.is_up(pod) || !pod::is_stopping(pod) && state == Some(health::kafka::RUNNING)
+        let is_held = self.evidence.holds.get(pod::name(pod)).is_some_and(|reason| !reason.trim().is_empty());
+        self.is_up(pod) || (!pod::is_stopping(pod) || is_held) && state == Some(health::kafka::RUNNING)
     }
 
     /// True if a pod has been asked for its metrics, and the time has run out.

@@ -235,3 +235,8 @@ fn mounts(pod: &Value) -> impl Iterator<Item = (&str, &Value)> {
         Some((text(mount, "/mountPath"), volume))
     })
 }
+
+/// Returns the revision of the template from which its StatefulSet or Deployment has made it.
+pub fn revision(pod: &Value) -> String {
+    ["controller-revision-hash", "pod-template-hash"].map(|key| label(pod, key)).concat()
+}

@@ -37,6 +37,8 @@ pub struct Node {
     pub is_cut_off: bool,
     /// What the readiness probe says. A pod that is stopping can still be Ready.
     pub is_ready: bool,
+    /// True if its server has started, and may fail that probe only in order to close the disruption budget.
+    pub may_close_budget: bool,
     /// True if all Ready pods of its workload have been so for `minReadySeconds`.
     pub is_settled: bool,
     pub is_stopping: bool,
@@ -255,7 +257,7 @@ impl Platform {
     pub fn serves_nothing(&self, node: &Node) -> bool {
         match (&node.process, node.quorum) {
             (Process::Down, _) => true,
-            (Process::Unasked(_), _) => !node.is_ready,
+            (Process::Unasked(_), _) => !node.is_ready && !node.may_close_budget,
             (Process::Answers { serves_partitions, vote }, _) => {
                 !serves_partitions && matches!(vote, Vote::None | Vote::Leaderless)
             }

@@ -2,7 +2,7 @@
 # Ready: this broker runs and no broker that can be reached has under-replicated partitions. If another broker is dead or
 # removed, that never happens: then it is enough that its own replicas have been in sync for 30 seconds. Once it was Ready,
 # only the port counts until the process restarts; otherwise one bad broker would take all the others out of service. The
-# port is all that counts where the image has no Jolokia.
+# port is all that counts where the image has no Jolokia. With `closeBudget`, budget.sh has the last word.
 set -u
 . /etc/cpgen/live/gate.sh
 latch=/tmp/ready.latch
@@ -17,7 +17,10 @@ pass() {
 
 is_open 127.0.0.1 "$CPGEN_READY_PORT" || exit 1
 [[ -e /tmp/without-jolokia || -d /tmp/fallback ]] && pass
-[ "$(cat $latch 2>/dev/null)" = "$started" ] && exit 0
+if [ "$(cat $latch 2>/dev/null)" = "$started" ]; then
+  [ ! -e /etc/cpgen/live/budget.sh ] || exec bash /etc/cpgen/live/budget.sh
+  exit 0
+fi
 IFS=. read -r uptime _ </proc/uptime
 if [ -n "${CPGEN_GATE_SECONDS:-}" ]; then
   [ $((uptime - started / 100)) -ge "$CPGEN_GATE_SECONDS" ] && pass

@@ -22,12 +22,22 @@ is_last() {
     is_alone /etc/cpgen/live/{controllers,zookeeper,brokers}
 }
 
+# closes_budget PLACE: whether this pod has that place among those that are behind, as lag.sh says.
+closes_budget() {
+  local expiry place uptime
+  IFS=. read -r uptime _ </proc/uptime
+  read -r expiry place _ 2>/dev/null </tmp/closing && ((uptime < expiry)) && [ "$place" = "$1" ]
+}
+
 # obstacles: prints why this node should not stop now.
 obstacles() {
   local reason
-  # The replicas of a disk that this broker has lost come back with a new one, and not by waiting.
+  # The replicas of a disk that this broker has lost come back with a new one, and not by waiting. Nobody needs the only broker
+  # that is behind.
+  local is_the_fault=${offline:-0}
+  ! closes_budget alone || is_the_fault=1
   reasons | while read -r reason; do
-    if [ "${offline:-0}" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
+    if [ "$is_the_fault" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
   done
   [ ! -f /etc/cpgen/live/members ] || absent_members is_voting
 }
@@ -48,12 +58,14 @@ is_turn() {
 # stop_if_removed: if the platform is removed, stops this combined node with the others, after the brokers that are no members. Their
 # hooks begin together, so they arrive at the same multiple of 30 seconds.
 stop_if_removed() {
-  local now second
+  local now second was_healthy=
   printf -v now '%(%s)T' -1
   second=$(((now - SECONDS + 45) / 30 * 30))
   has_brokers 1 || return 0
+  # A healthy broker that is not Ready must be Terminating.
+  [[ ! -s /etc/cpgen/live/ready-service || -n $(obstacles) ]] || was_healthy=1
   await_services
-  while [ ! -e /tmp/stop ] && is_removed; do
+  while [ ! -e /tmp/stop ] && { is_removed || { [[ -n $was_healthy && ! -e /tmp/turn ]] && has_no_ready_broker; }; }; do
     echo "the platform is removed, and its nodes stop together" >/tmp/hold
     # The time limit of the hook may come before that second.
     trap ': >/tmp/all-stop; exit' TERM
@@ -84,6 +96,8 @@ fi
 turn=0 turns=1 quiet=0
 [ ! -f /etc/cpgen/live/turn ] || read -r turn turns quiet </etc/cpgen/live/turn
 offline=$(value 127.0.0.1 kafka.log:type=LogManager,name=OfflineLogDirectoryCount)
+# A rolling update of Kubernetes 1.37 deletes both pods that close the budget at once. The second has to wait for the first.
+! closes_budget first || CPGEN_HOLD_SECONDS=$((CPGEN_HOLD_SECONDS / 3))
 limit=$((${CPGEN_POOL_HOLD_SECONDS:-0} + CPGEN_HOLD_SECONDS))
 # Since when nothing has been in the way, and when this node was last needed.
 healthy=0 needed=0
@@ -96,12 +110,14 @@ while [ "$SECONDS" -lt "$limit" ] && [ ! -e /tmp/stop ]; do
     healthy=$SECONDS
   fi
   if [ -z "$held" ] || { [ -n "${CPGEN_POOL_HOLD_SECONDS:-}" ] && is_needed; }; then
-    needed=$SECONDS
+    needed=$SECONDS end=$limit
+  else
+    end=$((needed + CPGEN_HOLD_SECONDS < limit ? needed + CPGEN_HOLD_SECONDS : limit))
   fi
   if { [ -z "$held" ] && ((SECONDS - healthy >= quiet)); } || ((SECONDS - needed >= CPGEN_HOLD_SECONDS)); then
     is_turn && release
   fi
-  echo "${held:-waiting for the turn of this pool}" >/tmp/hold
+  say_hold "${held:-waiting for the turn of this pool}" "$end"
   sleep 2
 done
 release

@@ -11,6 +11,10 @@
       <attribute mode="read">Value</attribute>
     </mbean>
     <mbean>
+      <name>kafka.cluster:type=Partition,name=Under*,topic=*,partition=*</name>
+      <attribute mode="read">Value</attribute>
+    </mbean>
+    <mbean>
       <name>kafka.controller:type=KafkaController,name=*</name>
       <attribute mode="read">Value</attribute>
     </mbean>
@@ -51,6 +55,10 @@
       <attribute mode="read">Value</attribute>
     </mbean>
     <mbean>
+      <name>kafka.server:type=ReplicaFetcherManager,name=*,clientId=Replica</name>
+      <attribute mode="read">Value</attribute>
+    </mbean>
+    <mbean>
       <name>kafka.server:type=ReplicaManager,name=*</name>
       <attribute mode="read">Value</attribute>
     </mbean>
@@ -62,6 +70,10 @@
       <name>kafka.server:type=raft-metrics</name>
       <attribute mode="read">current-leader</attribute>
       <attribute mode="read">current-state</attribute>
+    </mbean>
+    <mbean>
+      <name>kafka.server:type=replica-fetcher-metrics,*</name>
+      <attribute mode="read">response-total</attribute>
     </mbean>
     <mbean>
       <name>kafka.server:type=socket-server-metrics,*</name>

@@ -35,7 +35,7 @@ hold() {
       held=$(absent_members "$2")
       [ -n "$held" ] && ! is_alone /etc/cpgen/live/members || return 0
     fi
-    echo "$held" >/tmp/hold
+    say_hold "$held" "$limit"
     sleep 2
   done
 }

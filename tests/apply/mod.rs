@@ -19,6 +19,7 @@ mod partial;
 mod passwords;
 mod pruning;
 mod restarts;
+mod reverts;
 mod roll_model;
 mod rolls;
 mod runner;

@@ -77,6 +77,11 @@ const ANNOTATIONS: &[Entry] = &[
         "`on-change`: the name ends in a checksum of its content, so each change starts a new Job.",
     ],
     [
+        "cpgen.dev/closes-budget",
+        "StatefulSets of brokers, controllers and ZooKeeper",
+        "`1` with `kafka.rollGate.closeBudget`: a pod that is not Ready [may still serve](../concepts/drains.md).",
+    ],
+    [
         "cpgen.dev/roll-batch",
         "StatefulSets of `kafka` and its pools",
         "`kafka.rollout.batch`, if it is above 1: the most brokers that cpgen stops together.",

@@ -1,6 +1,7 @@
 //! Runs the scripts of the pods in a real bash: what they wait for, which placeholders they replace, and when a broker
 //! is ready. The paths of the pod are below a folder of the test.
 
+mod budget;
 mod disks;
 mod empty_controller;
 mod gates;

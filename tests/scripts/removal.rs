@@ -109,3 +109,18 @@ fn a_combined_node_whose_notice_ends_during_a_removal_awaits_no_controller() {
     assert_eq!(signalled(&pod, 3000), None);
     assert!(pod.0.has("tmp/all-stop"));
 }
+
+#[test]
+fn healthy_combined_nodes_stop_together_if_all_are_deleted_before_their_services() {
+    for (why, names, more, second) in [
+        ("the namespace is deleted", "[ $5 != ready ]", "", Some(3030)),
+        ("a rolling update", ALL_NAMES, "", None),
+        ("the others are broken", "[ $5 != ready ]", "is_open() { [ $1 != c.pool ]; }", None),
+        ("one lookup times out", "[ $5 != ready ] || return 124", "", None),
+        ("a DNS outage", NO_DNS, "", None),
+    ] {
+        let pod = member(names, "3", more);
+        pod.0.write("etc/live/ready-service", "ready\n");
+        assert_eq!(signalled(&pod, 3000), second, "{why}");
+    }
+}

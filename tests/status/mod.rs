@@ -3,6 +3,7 @@
 
 mod causes;
 mod connection;
+mod drains;
 mod erasure;
 mod evidence;
 mod facts;
@@ -162,7 +163,7 @@ fn an_external_kafka_is_not_judged() {
 
 #[test]
 fn platforms_of_earlier_releases_are_read() {
-    for release in ["b263353", "e6a9441", "9df425b4", "6764a5bd", "106782ae"] {
+    for release in ["b263353", "e6a9441", "9df425b4", "6764a5bd", "106782ae", "a1f136af"] {
         for kind in ["kraft", "zookeeper"] {
             let manifests =
                 std::fs::read_to_string(project(&format!("tests/releases/{release}/manifests/{kind}.yaml"))).unwrap();

@@ -469,6 +469,11 @@ fn pools() -> Vec<Case> {
             pool_stops_after(i, "300\n")
         })
         .with(pool.clone()),
+        case("rollGate.closeBudget", json!({ "rollGate": { "closeBudget": true } }), |i| {
+            let pods = i.get("ConfigMap", "-own-live")["data"]["budget"].as_str();
+            pods.is_some_and(|pods| pods.contains("-kafka-0.") && pods.contains("-kafka-own-0."))
+        })
+        .with(pool.clone()),
         case("rollGate.poolHoldSeconds", json!({ "rollGate": { "poolHoldSeconds": 1000 } }), |i| {
             let pod = &i.get("StatefulSet", "-own")["spec"]["template"]["spec"];
             let of_probe = pod["containers"][0]["livenessProbe"]["terminationGracePeriodSeconds"].as_u64();

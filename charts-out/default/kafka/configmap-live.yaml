@@ -27,7 +27,7 @@ data:
     # Ready: this broker runs and no broker that can be reached has under-replicated partitions. If another broker is dead or
     # removed, that never happens: then it is enough that its own replicas have been in sync for 30 seconds. Once it was Ready,
     # only the port counts until the process restarts; otherwise one bad broker would take all the others out of service. The
-    # port is all that counts where the image has no Jolokia.
+    # port is all that counts where the image has no Jolokia. With `closeBudget`, budget.sh has the last word.
     set -u
     . /etc/cpgen/live/gate.sh
     latch=/tmp/ready.latch
@@ -42,7 +42,10 @@ data:
 
     is_open 127.0.0.1 "$CPGEN_READY_PORT" || exit 1
     [[ -e /tmp/without-jolokia || -d /tmp/fallback ]] && pass
-    [ "$(cat $latch 2>/dev/null)" = "$started" ] && exit 0
+    if [ "$(cat $latch 2>/dev/null)" = "$started" ]; then
+      [ ! -e /etc/cpgen/live/budget.sh ] || exec bash /etc/cpgen/live/budget.sh
+      exit 0
+    fi
     IFS=. read -r uptime _ </proc/uptime
     if [ -n "${CPGEN_GATE_SECONDS:-}" ]; then
       [ $((uptime - started / 100)) -ge "$CPGEN_GATE_SECONDS" ] && pass
@@ -151,12 +154,22 @@ data:
         is_alone /etc/cpgen/live/{controllers,zookeeper,brokers}
     }
 
+    # closes_budget PLACE: whether this pod has that place among those that are behind, as lag.sh says.
+    closes_budget() {
+      local expiry place uptime
+      IFS=. read -r uptime _ </proc/uptime
+      read -r expiry place _ 2>/dev/null </tmp/closing && ((uptime < expiry)) && [ "$place" = "$1" ]
+    }
+
     # obstacles: prints why this node should not stop now.
     obstacles() {
       local reason
-      # The replicas of a disk that this broker has lost come back with a new one, and not by waiting.
+      # The replicas of a disk that this broker has lost come back with a new one, and not by waiting. Nobody needs the only broker
+      # that is behind.
+      local is_the_fault=${offline:-0}
+      ! closes_budget alone || is_the_fault=1
       reasons | while read -r reason; do
-        if [ "${offline:-0}" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
+        if [ "$is_the_fault" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
       done
       [ ! -f /etc/cpgen/live/members ] || absent_members is_voting
     }
@@ -177,12 +190,14 @@ data:
     # stop_if_removed: if the platform is removed, stops this combined node with the others, after the brokers that are no members. Their
     # hooks begin together, so they arrive at the same multiple of 30 seconds.
     stop_if_removed() {
-      local now second
+      local now second was_healthy=
       printf -v now '%(%s)T' -1
       second=$(((now - SECONDS + 45) / 30 * 30))
       has_brokers 1 || return 0
+      # A healthy broker that is not Ready must be Terminating.
+      [[ ! -s /etc/cpgen/live/ready-service || -n $(obstacles) ]] || was_healthy=1
       await_services
-      while [ ! -e /tmp/stop ] && is_removed; do
+      while [ ! -e /tmp/stop ] && { is_removed || { [[ -n $was_healthy && ! -e /tmp/turn ]] && has_no_ready_broker; }; }; do
         echo "the platform is removed, and its nodes stop together" >/tmp/hold
         # The time limit of the hook may come before that second.
         trap ': >/tmp/all-stop; exit' TERM
@@ -213,6 +228,8 @@ data:
     turn=0 turns=1 quiet=0
     [ ! -f /etc/cpgen/live/turn ] || read -r turn turns quiet </etc/cpgen/live/turn
     offline=$(value 127.0.0.1 kafka.log:type=LogManager,name=OfflineLogDirectoryCount)
+    # A rolling update of Kubernetes 1.37 deletes both pods that close the budget at once. The second has to wait for the first.
+    ! closes_budget first || CPGEN_HOLD_SECONDS=$((CPGEN_HOLD_SECONDS / 3))
     limit=$((${CPGEN_POOL_HOLD_SECONDS:-0} + CPGEN_HOLD_SECONDS))
     # Since when nothing has been in the way, and when this node was last needed.
     healthy=0 needed=0
@@ -225,12 +242,14 @@ data:
         healthy=$SECONDS
       fi
       if [ -z "$held" ] || { [ -n "${CPGEN_POOL_HOLD_SECONDS:-}" ] && is_needed; }; then
-        needed=$SECONDS
+        needed=$SECONDS end=$limit
+      else
+        end=$((needed + CPGEN_HOLD_SECONDS < limit ? needed + CPGEN_HOLD_SECONDS : limit))
       fi
       if { [ -z "$held" ] && ((SECONDS - healthy >= quiet)); } || ((SECONDS - needed >= CPGEN_HOLD_SECONDS)); then
         is_turn && release
       fi
-      echo "${held:-waiting for the turn of this pool}" >/tmp/hold
+      say_hold "${held:-waiting for the turn of this pool}" "$end"
       sleep 2
     done
     release
@@ -260,6 +279,14 @@ data:
       CPGEN_HAS_TIME_LIMIT=1 timeout "$(</etc/cpgen/live/hook-seconds)" bash "$0" &>/dev/null || await_handler
       : >/tmp/hold
       exit 0
+    }
+
+    # say_hold REASON LIMIT: tells `cpgen status` why the hook waits, and in how many seconds it gives up.
+    say_hold() {
+      local limit=$2
+      [ ! -s /etc/cpgen/live/hook-seconds ] || read -r limit </etc/cpgen/live/hook-seconds
+      echo $(((limit < $2 ? limit : $2) - SECONDS)) >/tmp/hold-left
+      echo "$1" >/tmp/hold
     }
 
     # is_planned_stop: whether a backup or `cpgen uninstall` stops all nodes at once.
@@ -310,6 +337,15 @@ data:
         ! resolves "$service" || return 1
       done
       has_dns
+    }
+
+    # has_no_ready_broker: whether every broker is Terminating or not Ready. From Kubernetes 1.34 on, that is the only sign of a deleted
+    # namespace, whose Services outlast its pods.
+    has_no_ready_broker() {
+      [ -s /etc/cpgen/live/ready-service ] && has_dns || return 1
+      resolves "$(</etc/cpgen/live/ready-service)"
+      # A timeout proves nothing.
+      [ $? = 1 ] && has_dns
     }
 
     # has_brokers COUNT: whether the controller in this pod knows a leader, and more than COUNT brokers that have not shut down.

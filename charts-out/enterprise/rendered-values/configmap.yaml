@@ -32,6 +32,8 @@ data:
       storage:
         disk0:
           size: 500Gi
+      rollGate:
+        closeBudget: true
       resources:
         requests:
           cpu: "2"

@@ -88,7 +88,7 @@ data:
           held=$(absent_members "$2")
           [ -n "$held" ] && ! is_alone /etc/cpgen/live/members || return 0
         fi
-        echo "$held" >/tmp/hold
+        say_hold "$held" "$limit"
         sleep 2
       done
     }
@@ -141,6 +141,14 @@ data:
       exit 0
     }
 
+    # say_hold REASON LIMIT: tells `cpgen status` why the hook waits, and in how many seconds it gives up.
+    say_hold() {
+      local limit=$2
+      [ ! -s /etc/cpgen/live/hook-seconds ] || read -r limit </etc/cpgen/live/hook-seconds
+      echo $(((limit < $2 ? limit : $2) - SECONDS)) >/tmp/hold-left
+      echo "$1" >/tmp/hold
+    }
+
     # is_planned_stop: whether a backup or `cpgen uninstall` stops all nodes at once.
     is_planned_stop() {
       [ "$(cat /etc/cpgen/live/stop-until 2>/dev/null)" -gt "$(printf '%(%s)T' -1)" ] 2>/dev/null
@@ -189,6 +197,15 @@ data:
         ! resolves "$service" || return 1
       done
       has_dns
+    }
+
+    # has_no_ready_broker: whether every broker is Terminating or not Ready. From Kubernetes 1.34 on, that is the only sign of a deleted
+    # namespace, whose Services outlast its pods.
+    has_no_ready_broker() {
+      [ -s /etc/cpgen/live/ready-service ] && has_dns || return 1
+      resolves "$(</etc/cpgen/live/ready-service)"
+      # A timeout proves nothing.
+      [ $? = 1 ] && has_dns
     }
 
     # has_brokers COUNT: whether the controller in this pod knows a leader, and more than COUNT brokers that have not shut down.

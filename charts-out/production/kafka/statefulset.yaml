@@ -12,6 +12,7 @@ metadata:
     app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
   annotations:
+    cpgen.dev/closes-budget: "1"
     cpgen.dev/size: ca6157dc
 spec:
   replicas: 3

@@ -126,6 +126,10 @@ data:
           <attribute mode="read">Value</attribute>
         </mbean>
         <mbean>
+          <name>kafka.cluster:type=Partition,name=Under*,topic=*,partition=*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.controller:type=KafkaController,name=*</name>
           <attribute mode="read">Value</attribute>
         </mbean>
@@ -166,6 +170,10 @@ data:
           <attribute mode="read">Value</attribute>
         </mbean>
         <mbean>
+          <name>kafka.server:type=ReplicaFetcherManager,name=*,clientId=Replica</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.server:type=ReplicaManager,name=*</name>
           <attribute mode="read">Value</attribute>
         </mbean>
@@ -179,9 +187,13 @@ data:
           <attribute mode="read">current-state</attribute>
         </mbean>
         <mbean>
+          <name>kafka.server:type=replica-fetcher-metrics,*</name>
+          <attribute mode="read">response-total</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.server:type=socket-server-metrics,*</name>
           <attribute mode="read">*</attribute>
         </mbean>
       </allow>
     </restrict>
-  checksum: ce380792fec337fa1befdd8eca184e82
+  checksum: "2b29df38dfca80ba1683a4fcdbda9dc8"

@@ -12,6 +12,7 @@ metadata:
     app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
   annotations:
+    cpgen.dev/closes-budget: "1"
     cpgen.dev/size: ca6157dc
 spec:
   replicas: 3
@@ -42,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ce380792fec337fa1befdd8eca184e82
+        cpgen.dev/config-checksum: "2b29df38dfca80ba1683a4fcdbda9dc8"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -155,6 +155,10 @@ data:
           <attribute mode="read">Value</attribute>
         </mbean>
         <mbean>
+          <name>kafka.cluster:type=Partition,name=Under*,topic=*,partition=*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.controller:type=KafkaController,name=*</name>
           <attribute mode="read">Value</attribute>
         </mbean>
@@ -195,6 +199,10 @@ data:
           <attribute mode="read">Value</attribute>
         </mbean>
         <mbean>
+          <name>kafka.server:type=ReplicaFetcherManager,name=*,clientId=Replica</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.server:type=ReplicaManager,name=*</name>
           <attribute mode="read">Value</attribute>
         </mbean>
@@ -208,9 +216,13 @@ data:
           <attribute mode="read">current-state</attribute>
         </mbean>
         <mbean>
+          <name>kafka.server:type=replica-fetcher-metrics,*</name>
+          <attribute mode="read">response-total</attribute>
+        </mbean>
+        <mbean>
           <name>kafka.server:type=socket-server-metrics,*</name>
           <attribute mode="read">*</attribute>
         </mbean>
       </allow>
     </restrict>
-  checksum: "9abd9ae6d7e800519d1aeb641bd84fcc"
+  checksum: "8be529474f1e5dab8daa0d1990aefc70"

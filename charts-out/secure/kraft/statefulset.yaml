@@ -12,6 +12,7 @@ metadata:
     app.kubernetes.io/version: "8.3.2"
     app.kubernetes.io/managed-by: cpgen
   annotations:
+    cpgen.dev/closes-budget: "1"
     cpgen.dev/size: "2dbeb251"
 spec:
   replicas: 3
@@ -42,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "9abd9ae6d7e800519d1aeb641bd84fcc"
+        cpgen.dev/config-checksum: "8be529474f1e5dab8daa0d1990aefc70"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false
@@ -125,8 +126,8 @@ spec:
             command:
             - bash
             - "-c"
-            - ": <>/dev/tcp/127.0.0.1/9090 && { [ ! -e /etc/cpgen/live/last-good.sh ] || bash /etc/cpgen/live/last-good.sh; }"
-          periodSeconds: 10
+            - ": <>/dev/tcp/127.0.0.1/9090 && { [ ! -e /etc/cpgen/live/last-good.sh ] || bash /etc/cpgen/live/last-good.sh; } && { [ ! -e /etc/cpgen/live/budget.sh ] || bash /etc/cpgen/live/budget.sh; }"
+          periodSeconds: 5
           timeoutSeconds: 5
           failureThreshold: 3
         livenessProbe:

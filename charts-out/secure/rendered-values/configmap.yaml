@@ -61,6 +61,8 @@ data:
               secret: orders-logins
               perComponent: true
       authorization: {}
+      rollGate:
+        closeBudget: true
       resources:
         requests:
           cpu: "2"

@@ -12,6 +12,7 @@ metadata:
     app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
   annotations:
+    cpgen.dev/closes-budget: "1"
     cpgen.dev/size: "428803de"
 spec:
   replicas: 3

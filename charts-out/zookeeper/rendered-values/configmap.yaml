@@ -30,6 +30,8 @@ data:
           size: 500Gi
         disk1:
           size: 500Gi
+      rollGate:
+        closeBudget: true
       resources:
         requests:
           cpu: "2"

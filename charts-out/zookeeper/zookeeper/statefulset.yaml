@@ -12,6 +12,7 @@ metadata:
     app.kubernetes.io/version: "7.9.11"
     app.kubernetes.io/managed-by: cpgen
   annotations:
+    cpgen.dev/closes-budget: "1"
     cpgen.dev/size: "7927d664"
 spec:
   replicas: 3
@@ -122,7 +123,7 @@ spec:
             command:
             - bash
             - /etc/cpgen/live/ready.sh
-          periodSeconds: 10
+          periodSeconds: 5
           timeoutSeconds: 5
           failureThreshold: 3
         livenessProbe:

@@ -1,4 +1,4 @@
-# An Application for values with `gitops.runner.tool: argocd`.
+# An Application for values with `gitops.runner: { tool: argocd, alwaysRoll: true }`.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:
@@ -14,7 +14,7 @@ spec:
     server: https://kubernetes.default.svc
     namespace: kafka-prod
   syncPolicy:
-    automated: { prune: true }
+    automated: { prune: true, selfHeal: true }
     syncOptions: [CreateNamespace=true]
     # Without `refresh`, a correction or a revert waits until all retries of the failed commit have failed.
     retry: { limit: 10, refresh: true, backoff: { duration: 15s, factor: 2, maxDuration: 3m } }

@@ -1,4 +1,14 @@
-# The Kustomizations for values with `gitops.runner.tool: flux`. The GitRepository is in flux.yaml.
+# The source and the Kustomizations for values with `gitops.runner: { tool: flux, alwaysRoll: true }`.
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata:
+  name: kafka
+  namespace: flux-system
+spec:
+  interval: 5m
+  url: https://git.example.com/team/kafka.git
+  ref: { branch: rendered }
+---
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -29,4 +39,5 @@ spec:
   path: ./prod
   prune: true
   wait: true
-  timeout: 20m
+  # A revert waits so long behind a pod that is not Ready. The runner has rolled the brokers before this time begins.
+  timeout: 5m

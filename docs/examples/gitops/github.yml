@@ -1,7 +1,5 @@
 # Copy this to .github/workflows/ and replace OWNER. It renders environments/ into the branch `rendered`, for Argo CD or
-# Flux, and copies the folders in plans/ there. Create that branch first:
-#
-#   git switch --orphan rendered && git commit --allow-empty -m "Rendered manifests" && git push origin rendered
+# Flux, and copies the folders in plans/ there. "Set it up" in docs/gitops.md creates that branch.
 name: render
 on:
   push: { branches: [main], paths: ["environments/**", "plans/**"] }

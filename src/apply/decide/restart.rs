@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::checks::StoppingPod;
 use super::interference::{Effect, deletion};
 use super::rolling::{Targets, hazard_objection};
-use super::{Checks, Decision, Inputs, PodSet, Standing, Step, objections};
+use super::{Checks, Decision, Inputs, PodSet, Standing, Step};
 use crate::apply::look::inventory::{Inventory, Ownership};
 use crate::apply::look::{Snapshot, absence};
 use crate::apply::{Error, Result, listed};
@@ -34,7 +34,6 @@ pub fn decide(word: Option<&str>, standing: &Standing, inputs: Inputs) -> Result
         let text = "the platform is not healthy, and a restart can make that worse; if you accept, brokers and controllers still wait for the ISRs and the quorum";
         decision.objections.push(Objection::new(RiskName::UNHEALTHY, text));
     }
-    decision.objections.extend(objections::owners(snapshot, None));
 
     let workloads =
         BTreeSet::from_iter(pods.iter().filter_map(|pod| roll::workload_of(observation, pod)).map(ObjectRef::of));

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::classify::Classifier;
 use super::course::{Chooser, Start, Way};
 use super::review::{Change, review};
-use super::rolling::needs_roller;
+use super::rolling::{config_checksum, needs_roller};
 use super::{Checks, PodSet, downgrade, pvcs};
 use crate::apply::look::fields::is_scaled_by_hand;
 use crate::apply::look::inventory::{Inventory, Ownership, is_node_set, is_protected, label, values_of};
@@ -20,7 +20,7 @@ use crate::apply::{Error, LoadedPlan, Result, shortened};
 use crate::change::accept::Objection;
 use crate::change::risks::{MEASURED, RiskName};
 use crate::cluster::ObjectRef;
-use crate::manifest::{Object, component_label};
+use crate::manifest::{CHECKSUM_ANNOTATION, Object, component_label};
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::owner;
 use crate::plan::format::Action;
@@ -50,7 +50,7 @@ pub enum CommitKind {
 impl Classifier<'_> {
     /// True if the runner may leave this commit to the GitOps tool. Otherwise cpgen applies it.
     pub fn may_leave_to_tool(&self, commit: &Commit) -> bool {
-        if !self.is_tool_in_charge() || needs_roller(&commit.diff, commit.objects, self.inputs.snapshot) {
+        if !self.is_tool_in_charge() || needs_roller(&commit.diff, commit.objects, self.inputs) {
             return false;
         }
         match commit.kind {
@@ -124,6 +124,30 @@ impl Classifier<'_> {
         }
     }
 
+    /// Returns the manifests in which an overlay would show.
+    ///
+    /// With `alwaysRoll`, the runner also rolls out another version of cpgen. That has other files, and other checksums of them, which
+    /// no overlay has.
+    fn apart_from_files(&self, manifests: &[Object]) -> Vec<Object> {
+        let live = |manifest: &Object| self.inputs.snapshot.find(&ObjectRef::of(&manifest.value));
+        let other_checksum = |manifest: &Object| {
+            live(manifest).map(config_checksum).filter(|checksum| *checksum != config_checksum(&manifest.value))
+        };
+        let mut manifests = manifests.to_vec();
+        let is_rendered_otherwise =
+            |manifest: &Object| is_node_set(&manifest.value) && other_checksum(manifest).is_some();
+        if self.inputs.options.always_rolls && manifests.iter().any(is_rendered_otherwise) {
+            manifests.retain(|manifest| manifest.kind() != "ConfigMap" && live(manifest).is_some());
+            for manifest in &mut manifests {
+                if let Some(checksum) = other_checksum(manifest) {
+                    manifest.value["spec"]["template"]["metadata"]["annotations"][CHECKSUM_ANNOTATION] =
+                        checksum.clone();
+                }
+            }
+        }
+        manifests
+    }
+
     /// The stages would remove what an overlay has added, and the tool would restart the pods again to bring it back.
     pub fn object_to_overlays(&mut self, running: &Running, objects: &[Object]) {
         let differing = |objects: &[Object]| {
@@ -136,7 +160,7 @@ impl Classifier<'_> {
             let differing = differing(objects);
             Vec::from_iter(values_of(objects).map(ObjectRef::of).filter(|name| !differing.contains(name)))
         };
-        let mut differences = differing(running.objects());
+        let mut differences = differing(&self.apart_from_files(running.objects()));
         // A sync that has failed half-way is no overlay.
         if let Some((sets, synced)) = &running.unsynced {
             let explained: BTreeSet<ObjectRef> =

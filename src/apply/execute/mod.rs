@@ -5,6 +5,7 @@
 //! It passes the gate again if an outage has delayed the look, and before it repeats a write.
 
 mod headway;
+mod hopeless;
 mod pods;
 mod resize;
 mod roll;
@@ -76,6 +77,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
 
     pub fn run(&mut self, decision: &Decision) -> Result<()> {
         let waiter = Waiter {
+            lookout: hopeless::Lookout::new(self.session),
             session: self.session,
             way_back: decision.way_back.as_deref(),
             has_noted_crashes: Cell::new(false),

@@ -12,6 +12,7 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::headway::Headway;
+use super::hopeless::{Suspects, gave_up};
 use super::pods::{Stopper, pods_by_selector};
 use super::wait::{FOLLOW, Look, RAREST, Turn, Waiter, short};
 use super::{mark, stall};
@@ -121,7 +122,8 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         // The watch keeps the result of a Job that the cluster deletes meanwhile.
         let watched = cluster.query(&["job.batch", "statefulset.apps"]);
         let is_complete = waiter.is_complete_in_time(Some(&watched), |turn| {
-            let again = self.take_turn(turn, gates)?;
+            waiter.check_clients(Suspects::OfThisStage)?;
+            let again = self.take_turn(turn, gates)?.map(|again| waiter.watchful(again));
             let steps = self.roll.batches as u64 + self.progress.headway.steps;
             if steps > self.progress.steps {
                 (self.progress.steps, self.progress.last_step) = (steps, turn.waited);
@@ -142,11 +144,11 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         let session @ Session { cluster, options, .. } = self.waiter.session;
         let stalled = turn.waited - self.progress.last_step;
         let has_waited = |time: Duration| stalled >= time.min(options.idle_timeout / 2);
-        if let Some(set) = self.unready_set()? {
+        if let Some((set, is_hopeless)) = self.unready_set()? {
             if turn.explains {
                 self.explain(&set, turn)?;
             }
-            if !(turn.explains && has_waited(SLOW_START) || self.roll.has_suspects()) {
+            if !(turn.explains && has_waited(SLOW_START) || self.roll.has_suspects() || is_hopeless) {
                 // No watch reports on a StatefulSet of another program.
                 return Ok(Some(if label(&set, PLATFORM_LABEL).is_some() { RAREST } else { AGAIN }));
             }
@@ -191,6 +193,13 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
             }
             roller::Turn::Risk(hazards) => self.progress.reason.clone_from(&hazards[0].text),
             roller::Turn::Wait(pause) => {
+                if let Obstacle::Broken(node) = pause.obstacle
+                    && let Some((pod, set)) = sight.pod(node).zip(sight.workload(node))
+                    && self.waiter.is_hopeless(pod)
+                {
+                    let (pods, events) = (std::slice::from_ref(pod), self.waiter.warnings());
+                    return Err(gave_up(pod::name(set), &observe::reason(cluster.kubectl, set, pods, &events)));
+                }
                 self.await_nodes(pause.awaited.as_slice(), &sight);
                 // A broker can be Ready before it is in all its ISRs.
                 if let Some(broker) = pause.awaited.and_then(|node| sight.pod(node)).filter(|pod| pod::is_ready(pod)) {
@@ -359,16 +368,18 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         }
     }
 
-    /// Returns the StatefulSet of an awaited pod that is not back as far as Kubernetes knows.
-    fn unready_set(&self) -> Result<Option<Value>> {
+    /// Returns the StatefulSet of an awaited pod that is not back as far as Kubernetes knows, and whether that pod is hopeless.
+    fn unready_set(&self) -> Result<Option<(Value, bool)>> {
         for Awaited { set, name, old_uid } in &self.awaited {
             let found = self.waiter.session.cluster.get(&[set.clone(), ObjectRef::new("", "Pod", name)])?;
-            let is_ready = found.iter().any(|pod| pod["kind"] == "Pod" && uid(pod) != old_uid && pod::is_ready(pod));
+            let successor = found.iter().find(|pod| pod["kind"] == "Pod" && uid(pod) != old_uid);
+            let is_ready = successor.is_some_and(pod::is_ready);
+            let is_hopeless = successor.is_some_and(|pod| self.waiter.is_hopeless(pod));
             let Some(set) = found.into_iter().find(|object| object["kind"] == "StatefulSet") else { continue };
             if !is_ready
                 || self.goal.needs_settling && Workload(&set).available_replicas() < Workload(&set).ready_replicas()
             {
-                return Ok(Some(set));
+                return Ok(Some((set, is_hopeless)));
             }
         }
         Ok(None)

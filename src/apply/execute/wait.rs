@@ -10,6 +10,7 @@ use std::time::Duration;
 use serde_json::Value;
 
 use super::headway::Headway;
+use super::hopeless::{Lookout, Suspects};
 use super::{by_name, mark, still_there};
 use crate::apply::look::inventory::label;
 use crate::apply::look::trials::is_final_refusal;
@@ -59,6 +60,7 @@ pub struct Waiter<'w> {
     /// How the user undoes the change.
     pub way_back: Option<&'w str>,
     pub has_noted_crashes: Cell<bool>,
+    pub lookout: Lookout,
 }
 
 impl Waiter<'_> {
@@ -138,7 +140,7 @@ impl Waiter<'_> {
     }
 
     /// Returns the pods of the platform. Without the right to list them, a wait only explains less.
-    fn pods(&self) -> Vec<Value> {
+    pub fn pods(&self) -> Vec<Value> {
         let cluster = &self.session.cluster;
         cluster.list(&cluster.query(&["pod"])).unwrap_or_default()
     }
@@ -239,6 +241,10 @@ impl Waiter<'_> {
                 }
                 open.retain(|other| other != name || !rollout.is_complete);
             }
+            if !open.is_empty() {
+                // Kubernetes needs a moment to remove the pods that a correction replaces.
+                self.check_clients(if turn.waited < EXPLAIN { Suspects::OfThisStage } else { Suspects::All })?;
+            }
             // The Jobs of teams take turns.
             let left = open.iter().filter(|name| name.is_job()).count() as u64;
             if let Some(estimate) =
@@ -259,7 +265,7 @@ impl Waiter<'_> {
             Ok(if open.is_empty() {
                 Look::Complete
             } else {
-                Look::Waiting { state, again: due.min().unwrap_or(RAREST) }
+                Look::Waiting { state, again: self.watchful(due.min().unwrap_or(RAREST)) }
             })
         })
     }

@@ -25,6 +25,7 @@ use super::{Context, Error, Goal, Host, Options, Result};
 use crate::cluster::{Kubectl, ObjectRef, Retrying};
 use crate::manifest::json::text;
 use crate::model::SyncTool;
+use crate::observe::health::runner::SELECTIVE_SYNC;
 use crate::observe::owner::Tool;
 use crate::plan::{self, Request};
 use input::{RunnerInput, checksum};
@@ -60,6 +61,7 @@ pub(crate) fn run(platform: &str, id: &str, options: &Options, kubectl: &Retryin
         Err(Error::Interrupted(_)) => return result,
         Err(error) => error.line(),
     };
+    transcript.print(&format!("note: {SELECTIVE_SYNC}\n"));
     // The first error says more than one from here.
     if runner.config_map(1).is_ok() {
         let _ = runner.signal.fail(&reason, &format!("{}error: {reason}\n", transcript.text()));
@@ -107,6 +109,7 @@ impl Runner<'_> {
             is_server_side: tool == Tool::Flux,
             field_manager: Some(manager.to_owned()),
             is_runner: true,
+            always_rolls: state.platform.runner.as_ref().is_some_and(|runner| runner.always_rolls),
             ..self.options.clone()
         };
         let Signal { kubectl, platform, .. } = self.signal;

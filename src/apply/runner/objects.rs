@@ -52,7 +52,7 @@ pub(crate) fn objects(platform: &Platform, side: &Side, templates: &Templates) -
     let account = ("v1", "ServiceAccount", 1, json!({ "automountServiceAccountToken": false }));
     let config_maps = (1..).zip(config_maps).map(|(number, fields)| ("v1", "ConfigMap", number, fields));
     let others = [
-        (rbac.as_str(), "Role", 1, json!({ "rules": rules(rendered) })),
+        (rbac.as_str(), "Role", 1, json!({ "rules": rules(runner, rendered) })),
         (&rbac, "RoleBinding", 1, binding),
         ("batch/v1", "Job", 1, job(runner, &platform.name, &id, rendered)),
     ];
@@ -131,7 +131,7 @@ fn raise_memory(resources: &mut Value, rendered: &[Object]) {
 }
 
 /// Returns the rights that any plan for these objects needs, also one that removes a kind.
-fn rules(rendered: &[Object]) -> Vec<Value> {
+fn rules(runner: &ResolvedRunner, rendered: &[Object]) -> Vec<Value> {
     let own = rendered.iter().map(|object| ObjectRef::of(&object.value).resource());
     let mut groups: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for kind in KINDS.split_whitespace().chain(["lease.coordination.k8s.io"]).map(str::to_owned).chain(own) {
@@ -151,6 +151,7 @@ fn rules(rendered: &[Object]) -> Vec<Value> {
         core("events", &["list"]),
         core("persistentvolumeclaims", &["get", "list", "patch", "delete"]),
     ]);
+    rules.extend(runner.always_rolls.then(|| core("pods/eviction", &["create"])));
     let secrets = referenced(rendered).filter(|requirement| requirement.kind == "Secret");
     let secrets: Vec<String> = secrets.map(|requirement| requirement.name).collect();
     if !secrets.is_empty() {

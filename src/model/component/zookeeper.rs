@@ -5,7 +5,7 @@ use kube_verdict::source::Findings;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::derived::{hold_for_quorum, limit_hook, refuse_derived, statefulset_strategy};
+use super::derived::{budget, hold_for_quorum, limit_hook, refuse_derived, statefulset_strategy};
 use super::{Component, License};
 use crate::model::part::disk::Disk;
 use crate::model::part::format::{Replicas, Seconds};
@@ -136,6 +136,11 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     }
     instance.add_files(context, &plan, config, live, findings);
     instance.add_objects(&plan, STATEFUL_SET);
+    budget::equip(context, &mut instance);
+    budget::check(context, &plan.section, &workload, findings);
+    if own.rollout.pod_management == PodManagement::OrderedReady {
+        budget::warn(context, &["zookeeper", "rollout", "podManagement"], findings);
+    }
     instance.endpoints.push(Endpoint {
         component: instance.folder.clone(),
         audience: Audience::Inside,

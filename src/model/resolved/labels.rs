@@ -26,6 +26,9 @@ pub const STAGE: &str = "cpgen.dev/stage";
 /// The annotation of a StatefulSet with `kafka.rollout.batch`, if that is above 1.
 pub const BATCH_ANNOTATION: &str = "cpgen.dev/roll-batch";
 
+/// On a StatefulSet of nodes with `kafka.rollGate.closeBudget`. Its value is the format, 1.
+pub const CLOSING_ANNOTATION: &str = "cpgen.dev/closes-budget";
+
 /// `app.kubernetes.io/component` of a Job that a plan adds.
 pub const STAGE_ROLE: &str = "stage";
 

@@ -63,7 +63,9 @@ pub(crate) use free_form::{check_pem, move_to_secret};
 pub(crate) use http::reloads_users;
 pub use http::{HttpSecurity, HttpServer, jetty_login};
 pub use instance::{Instance, InstancePlan, unless_set};
-pub(crate) use labels::{BATCH_ANNOTATION, POOL as POOL_LABEL, POOL_ROLE, STAGE_ROLE, TEAM as TEAM_LABEL, all_pools};
+pub(crate) use labels::{
+    BATCH_ANNOTATION, CLOSING_ANNOTATION, POOL as POOL_LABEL, POOL_ROLE, STAGE_ROLE, TEAM as TEAM_LABEL, all_pools,
+};
 pub use labels::{
     MAIN, PLATFORM as PLATFORM_LABEL, STAGE as STAGE_LABEL, check_keys, check_labels, platform as platform_labels,
 };

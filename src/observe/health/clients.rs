@@ -82,9 +82,7 @@ fn latest_error(observation: &Observation, pod: &Value, texts: &[&str]) -> Optio
 fn with_logged(observation: &Observation, pod: &Value, problem: Problem, quote: Option<Quote>) -> Problem {
     match quote {
         Some(Quote { text, time }) => problem.cause(&text).seen(cause::log_of(pod, time, observation.time)),
-        None => {
-            problem.cause(&format!("{}; the end of the log of {} does not name it", cause::UNKNOWN, pod::name(pod)))
-        }
+        None => problem.unexplained(&format!("the end of the log of {} does not name it", pod::name(pod))),
     }
 }
 

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::kafka::LOG_SIZE;
 use super::{Findings, Kind, Problem};
 use crate::observe::pod::Disk;
-use crate::observe::{Observation, advice, cause, pod, roll};
+use crate::observe::{Observation, pod, roll};
 use crate::roller::{Erasure, Partition, Verdict, Waivers, may_erase, may_stop};
 
 /// How the scheduler's versions say that a Kubernetes node fits, except that it cannot attach a volume.
@@ -51,10 +51,10 @@ pub fn damaged(observation: &Observation, pod: &Value, problem: Problem, finding
     if disks.len() > 1 || problem.kind != Kind::DiskFull {
         disks.retain(is_named);
     }
-    if disks.is_empty() || problem.cause.starts_with(cause::UNKNOWN) {
+    if disks.is_empty() || problem.is_unexplained {
         return problem;
     }
-    let condition = match advice::about(&problem.cause).map(|advice| advice.kind) {
+    let condition = match problem.advice().map(|advice| advice.kind) {
         Some(Kind::DiskFull) => "If the disk cannot grow",
         _ => "First try to correct what the error names. If the disk or its files are damaged",
     };

@@ -40,6 +40,9 @@ pub struct Problem {
     /// What is wrong with them.
     pub text: String,
     pub cause: String,
+    /// True if there is no evidence for a cause, so that `cause` only says what is known.
+    #[serde(skip)]
+    pub is_unexplained: bool,
     pub evidence: Option<Source>,
     pub fix: String,
     /// The command to run next. It needs no file, and never deletes data, releases a PVC or widens access.
@@ -64,7 +67,20 @@ impl Problem {
     }
 
     pub(super) fn cause(self, cause: &str) -> Problem {
-        Problem { cause: cause::shortened(cause), ..self }
+        Problem { cause: cause::shortened(cause), is_unexplained: false, ..self }
+    }
+
+    pub(super) fn unexplained(self, known: &str) -> Problem {
+        Problem { is_unexplained: true, ..self.cause(&format!("{}; {known}", cause::UNKNOWN)) }
+    }
+
+    /// Takes the cause and its evidence from another problem.
+    pub(super) fn caused_as(self, other: &Problem) -> Problem {
+        Problem { evidence: other.evidence.clone(), is_unexplained: other.is_unexplained, ..self.cause(&other.cause) }
+    }
+
+    pub(super) fn advice(&self) -> Option<&'static advice::Advice> {
+        advice::about(&self.cause).filter(|_| !self.is_unexplained)
     }
 
     pub(super) fn seen(self, source: Source) -> Problem {
@@ -72,7 +88,7 @@ impl Problem {
     }
 
     pub(super) fn explained(self, cause: cause::Cause) -> Problem {
-        self.cause(&cause.text).seen(cause.source)
+        Problem { is_unexplained: cause.is_unknown, ..self.cause(&cause.text).seen(cause.source) }
     }
 
     /// Adds sentences to the fix.
@@ -95,7 +111,7 @@ impl Problem {
 
     /// Takes kind, fix and command from the advice about its cause, if there is any.
     pub(super) fn advised(self, observation: &Observation) -> Problem {
-        let Some(advice) = advice::about(&self.cause) else { return self };
+        let Some(advice) = self.advice() else { return self };
         let own = advice.next.replace("NAMESPACE", &observation.namespace);
         let next = if own.is_empty() { self.next.clone() } else { own };
         Problem { kind: advice.kind, ..self }.fix(advice.fix).next(next)

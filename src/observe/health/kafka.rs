@@ -76,7 +76,7 @@ pub fn of(observation: &Observation, platform: &Platform, findings: &mut Finding
     };
     let pods: Vec<&Value> = observation.servers().filter(is_broker).collect();
     let brokers: Vec<Broker> = pods.iter().map(|pod| broker(observation, pod, findings)).collect();
-    let down = pods.iter().filter(|pod| !observation.is_up(pod)).count();
+    let down = pods.iter().filter(|pod| !observation.serves(pod)).count();
     let unread = observation.unread.get(POD).cloned();
     if pods.is_empty() && unread.is_none() {
         let problem = Problem::new(Kind::MissingPods, "kafka", "no broker has a pod");

@@ -15,6 +15,8 @@ pub enum Kind {
     MissingServiceAccount,
     Quota,
     DrainBlocked,
+    DrainWaits,
+    DrainUnguarded,
     // Can a client get through?
     ServiceMissing,
     ServiceBroken,
@@ -86,6 +88,7 @@ pub enum Kind {
     JobRetries,
     JobSidecar,
     RunnerFailed,
+    SyncWaits,
     ConnectorFailed,
     QueryFailed,
     MirrorUnreachable,

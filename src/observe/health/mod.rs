@@ -9,6 +9,7 @@ pub mod clients;
 mod comeback;
 mod declared;
 mod dials;
+mod drains;
 mod drift;
 mod erasure;
 mod findings;
@@ -32,7 +33,7 @@ use serde::Serialize;
 
 use super::owner::{self, Owner};
 use super::source::Source;
-use super::{Fact, Observation, cause, record, roll};
+use super::{Fact, Observation, record, roll};
 use crate::roller::Hazard;
 pub use declared::Watch;
 pub use drift::Drift;
@@ -166,6 +167,7 @@ pub fn diagnose(observation: &Observation) -> Health {
     let (stage, lock) = progress(observation, findings.seen_in(objects()));
     rolls::held(observation, &mut findings);
     runner::explain(observation, &mut findings);
+    runner::waiting_sync(observation, &mut findings);
     let has_running_job = jobs.known().is_none_or(|jobs| !jobs.running.is_empty());
     if let Some(around) = &observation.surroundings {
         comeback::judge(observation, around, findings.of(Layer::Objects));
@@ -173,13 +175,14 @@ pub fn diagnose(observation: &Observation) -> Health {
         network::judge(observation, around, &mut findings);
         dials::judge(observation, around, findings.seen_in(Source::current(dials::SOURCE)));
         tls::judge(observation, around, findings.of(Layer::Nodes).seen_in(files()));
+        drains::judge(observation, platform, findings.of(Layer::Partitions).seen_in(objects()));
         racks::judge(observation, around, findings.of(Layer::Partitions).seen_in(objects()));
         declared::judge(observation, &around.inspections, findings.of(Layer::Content));
         findings.seen_in(declared::source_of_settings(observation));
         kafka.iter().for_each(|kafka| declared::throttles(observation, kafka, has_running_job, &mut findings));
     }
     BEYOND.iter().for_each(|check| findings.skip(check, "they are outside the namespace"));
-    findings.problems.sort_by_key(|problem| (problem.layer, problem.cause.starts_with(cause::UNKNOWN)));
+    findings.problems.sort_by_key(|problem| (problem.layer, problem.is_unexplained));
     findings.warnings.sort_by_key(|warning| warning.layer);
     let managers = BTreeSet::from_iter(observation.workloads().flat_map(owner::managers));
     let verdict = match (findings.problems.is_empty(), findings.unknown.is_empty()) {

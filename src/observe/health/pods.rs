@@ -6,11 +6,12 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 
 use super::workloads::{describe, logs};
-use super::{Findings, Kind, Layer, Problem, erasure, rolls};
+use super::{Findings, Kind, Layer, Problem, drains, erasure, rolls};
 use crate::manifest::json::text;
 use crate::observe::cause::{self, Trouble};
 use crate::observe::events::DELAY_SECONDS;
 use crate::observe::live::{Pod, Workload};
+use crate::observe::pod::revision;
 use crate::observe::rollout::pods_of;
 use crate::observe::source::{Source, span};
 use crate::observe::{Observation, advice, pod, probes, recovery, roll};
@@ -41,7 +42,8 @@ pub fn judge(observation: &Observation, findings: &mut Findings) {
 /// Adds the advice that depends on more than the cause: to replace a disk, or to undo a change.
 fn with_way_out(observation: &Observation, pod: &Value, problem: Problem, findings: &mut Findings) -> Problem {
     let problem = match problem.kind {
-        Kind::Waiting | Kind::LogRecovery | Kind::Stopping | Kind::Finalizer => return problem,
+        Kind::Stopping => return problem.also(&drains::end_of_hook(observation, pod).unwrap_or_default()),
+        Kind::Waiting | Kind::LogRecovery | Kind::Finalizer => return problem,
         Kind::DiskFull | Kind::DiskFailed => return erasure::damaged(observation, pod, problem, findings),
         Kind::Unschedulable => erasure::out_of_reach(observation, pod, problem, findings),
         _ => problem,
@@ -63,8 +65,6 @@ fn with_way_out(observation: &Observation, pod: &Value, problem: Problem, findin
 /// Returns the age of a pod that has failed soon after it was created for a new template.
 fn recent_change(observation: &Observation, pod: &Value) -> Option<u64> {
     let (workload, created) = (roll::workload_of(observation, pod)?, pod::created(pod)?);
-    let revision =
-        |pod: &Value| ["controller-revision-hash", "pod-template-hash"].map(|key| pod::label(pod, key)).concat();
     let siblings = pods_of(workload, &observation.pods);
     let is_newest = Workload(workload).update_revision().is_none_or(|newest| newest == revision(pod));
     let is_rolling =

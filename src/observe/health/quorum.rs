@@ -63,8 +63,9 @@ pub fn of_controllers(observation: &Observation, platform: &Platform, findings: 
         let brokers = Electorate { subject: "controller", noun: "brokers", members, leadership, needed: 1 };
         return Some(describe(observation, platform, &brokers, findings));
     }
+    let should_vote = |node: &Node| node.is_up() || node.may_close_budget && !node.is_stopping;
     for node in
-        kraft.members.iter().filter(|node| kraft.leadership.is_seen() && node.is_up() && node.is_out_of_quorum())
+        kraft.members.iter().filter(|node| kraft.leadership.is_seen() && should_vote(node) && node.is_out_of_quorum())
     {
         if let Some(lag) = count(observation, node, APPLY_LAG).filter(|lag| *lag > CONTROLLER_LAG_SECONDS * 1000) {
             let text = format!("{} s behind the leader of the quorum", lag / 1000);

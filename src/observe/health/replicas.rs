@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::storage::has_failed_disk;
 use super::{Findings, Problem, comeback, declared, dials, listed, pods};
-use crate::observe::cause::{self, UNKNOWN};
+use crate::observe::cause;
 use crate::observe::live::Workload;
 use crate::observe::log::failure;
 use crate::observe::read::tools::Assignment;
@@ -87,7 +87,7 @@ pub fn explained(observation: &Observation, problem: Problem) -> Problem {
     }
     let Some(assignments) = observation.assignments.known() else {
         let reason = observation.assignments.reason().unwrap_or_default();
-        return problem.cause(&format!("{UNKNOWN}; all brokers run, and the ISRs could not be read: {reason}"));
+        return problem.unexplained(&format!("all brokers run, and the ISRs could not be read: {reason}"));
     };
     let problem = problem.seen(Source::current("the ISRs"));
     let ids = BTreeSet::from_iter(brokers(observation).filter_map(pod::node_id));
@@ -105,7 +105,7 @@ pub fn explained(observation: &Observation, problem: Problem) -> Problem {
                 replicas.len()
             ))
             .fix("Raise the replication factor of the topic, or lower its `min.insync.replicas`."),
-        None => problem.cause(&format!("{UNKNOWN}; a moment later, all replicas were in sync")),
+        None => problem.unexplained("a moment later, all replicas were in sync"),
     }
 }
 
@@ -130,8 +130,6 @@ fn lagging(observation: &Observation, brokers: &[&Value], problem: Problem) -> P
             .cause(&format!("{known}; replication is throttled: {property}={rate}"))
             .seen(declared::source_of_settings(observation))
             .fix("Wait, or raise or remove the throttle with `kafka-configs --alter`."),
-        None => {
-            problem.cause(&format!("{UNKNOWN}; {known}")).fix("A broker that has just started needs time to catch up.")
-        }
+        None => problem.unexplained(&known).fix("A broker that has just started needs time to catch up."),
     }
 }

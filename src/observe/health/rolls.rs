@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::workloads::describe;
 use super::{Findings, Kind, Problem};
-use crate::observe::cause::{Trouble, UNKNOWN};
+use crate::observe::cause::Trouble;
 use crate::observe::live::Workload;
 use crate::observe::roll::{self, hold};
 use crate::observe::source::Source;
@@ -46,16 +46,17 @@ pub fn hangs_unready(observation: &Observation, server: &Value) -> bool {
 pub fn silent(observation: &Observation, server: &Value, text: &str) -> Problem {
     let name = pod::name(server);
     let problem = Problem::new(Kind::NoAnswer, name, text).seen(Source::current("a look into the pod"));
-    let cause = match (observation.evidence.stalls.get(name), observation.interiors.get(name).and_then(Fact::reason)) {
+    let problem = match (observation.evidence.stalls.get(name), observation.interiors.get(name).and_then(Fact::reason))
+    {
         (Some(Stall::Throttled), _) => {
             let starved = problem.cause(THROTTLED);
             return starved.fix(MORE_CPU).next(describe(observation, server));
         }
-        (Some(Stall::Stopped), _) => "a signal has stopped its process".to_owned(),
-        (None, Some(reason)) => format!("{UNKNOWN}; no command runs in the pod either: {reason}"),
-        (None, None) => format!("{UNKNOWN}; commands run in the pod, but its server is silent"),
+        (Some(Stall::Stopped), _) => problem.cause("a signal has stopped its process"),
+        (None, Some(reason)) => problem.unexplained(&format!("no command runs in the pod either: {reason}")),
+        (None, None) => problem.unexplained("commands run in the pod, but its server is silent"),
     };
-    with_restart(observation, server, problem.cause(&cause).fix("Look at its Kubernetes node and its log."))
+    with_restart(observation, server, problem.fix("Look at its Kubernetes node and its log."))
 }
 
 /// Advises a restart only if `cpgen restart` would stop the pod now.

@@ -1,4 +1,4 @@
-//! Why the GitOps runner has failed, or does not start.
+//! Why the GitOps runner has failed or does not start, and what a sync waits for.
 
 use kube_verdict::source::shell_word;
 use serde_json::Value;
@@ -12,6 +12,8 @@ use crate::observe::{Observation, pod, rollout};
 /// The annotations in which a runner under Argo CD leaves why it has failed, and the end of its log.
 pub const REASON: &str = "cpgen.dev/reason";
 pub const LOG: &str = "cpgen.dev/log";
+
+pub const SELECTIVE_SYNC: &str = "Do not sync single resources, because Argo CD would skip the runner.";
 
 const LATE: &str = "its pod has not started in time, or another run has kept the lock";
 const AGAIN: &str = "Merge a correction, an acceptance or a revert. To try the same commit again,";
@@ -37,16 +39,17 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
             let log = format!("{{.metadata.annotations.{}}}", LOG.replace('.', "\\."));
             problem(name)
                 .cause(reason)
-                .fix(&format!("{AGAIN} sync the Application."))
+                .fix(&format!("{AGAIN} sync the Application. {SELECTIVE_SYNC}"))
                 .next(format!("kubectl get job -n {namespace} {name} -o jsonpath='{log}'"))
         }
-        (None, Some(failure)) => Problem { evidence: failure.evidence, ..problem(&failure.subjects.concat()) }
-            .cause(&failure.cause)
-            .fix(&match failure.cause == LATE {
-                true => START.to_owned(),
-                false => format!("{AGAIN} delete this Job, and let the tool sync."),
-            })
-            .next(failure.next),
+        (None, Some(failure)) => {
+            let name = failure.subjects.concat();
+            let problem = problem(&name).caused_as(&failure).next(failure.next);
+            match jobs().any(|job| pod::name(job) == name && Job(job).has_passed_deadline()) {
+                true => problem.cause(LATE).fix(START),
+                false => problem.fix(&format!("{AGAIN} delete this Job, and let the tool sync.")),
+            }
+        }
         (None, None) => return,
     };
     findings.problems.retain(|problem| !is_failure(problem));
@@ -55,11 +58,8 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
     findings.warnings.retain(|warning| warning.kind != Kind::UnfinishedPlan);
 }
 
-/// Says what helps if the pod of a runner's Job does not start, or has not started before the deadline.
+/// Says what helps if the pod of a runner's Job does not start.
 fn explain_start(observation: &Observation, job: &Value, problem: &mut Problem) {
-    if problem.kind == Kind::JobFailed && Job(job).has_passed_deadline() {
-        LATE.clone_into(&mut problem.cause);
-    }
     let pods = rollout::pods_of(job, &observation.pods);
     let cannot_start = pods.is_empty() || pods.iter().any(|pod| Pod(pod).phase() == Phase::Pending);
     if problem.kind != Kind::JobStuck || !cannot_start {
@@ -67,14 +67,53 @@ fn explain_start(observation: &Observation, job: &Value, problem: &mut Problem) 
     }
     "the runner cannot start, and holds the sync back".clone_into(&mut problem.text);
     START.clone_into(&mut problem.fix);
-    if job["metadata"]["annotations"]["argocd.argoproj.io/hook"].is_string() {
-        let application = owner::of(&observation.objects).into_iter().find(|owner| owner.tool == Tool::ArgoCd);
+    if is_hook(job) {
         problem.fix.push_str(" Then end this sync, which Argo CD would wait for.");
-        problem.next = format!(
-            "argocd app terminate-op {}",
-            application.map_or("APPLICATION".into(), |owner| shell_word(owner.name))
-        );
+        problem.next = termination(observation);
     } else {
         problem.next = format!("kubectl describe -n {} job {}", observation.namespace, pod::name(job));
     }
+}
+
+fn is_hook(job: &Value) -> bool {
+    job["metadata"]["annotations"]["argocd.argoproj.io/hook"].is_string()
+}
+
+/// Returns the command that ends a sync of Argo CD.
+fn termination(observation: &Observation) -> String {
+    let application = owner::of(&observation.objects).into_iter().find(|owner| owner.tool == Tool::ArgoCd);
+    format!("argocd app terminate-op {}", application.map_or("APPLICATION".into(), |owner| shell_word(owner.name)))
+}
+
+/// Warns if Argo CD may be waiting for a pod or a Job with a problem, because it looks at no other commit meanwhile.
+pub fn waiting_sync(observation: &Observation, findings: &mut Findings) {
+    let Some(owner) = owner::of(&observation.objects).into_iter().find(|owner| owner.tool == Tool::ArgoCd) else {
+        return;
+    };
+    let hooks = || observation.objects.iter().filter(|object| object["kind"] == "Job" && is_hook(object));
+    let is_awaited = |name: &String| {
+        observation.servers().any(|pod| pod::name(pod) == name && !pod::is_ready(pod))
+            || hooks().any(|job| pod::name(job) == name && !is_runner(job))
+    };
+    let running_hook = hooks().find(|job| !Job(job).has_succeeded() && !Job(job).has_failed());
+    // Each roll has pods that stop and start.
+    let is_lasting = |problem: &&Problem| match problem.kind {
+        Kind::Stopping | Kind::Waiting | Kind::LogRecovery | Kind::JobFailed => false,
+        Kind::NotReady => running_hook.is_none(),
+        _ => true,
+    };
+    let mut subjects = findings.problems.iter().filter(is_lasting).flat_map(|problem| &problem.subjects);
+    let Some(subject) = subjects.find(|name| is_awaited(name)) else { return };
+    let has_passed_runner = hooks().any(|job| is_runner(job) && Job(job).has_succeeded());
+    let cause = match running_hook {
+        Some(job) => format!("its hook {} has not ended, and {subject} has a problem", pod::name(job)),
+        None if has_passed_runner && hooks().any(|job| !is_runner(job)) => {
+            format!("without `gitops.runner.alwaysRoll`, a sync waits without a limit until {subject} is Ready")
+        }
+        None => return,
+    };
+    let warning =
+        Problem::new(Kind::SyncWaits, &owner.name, "a sync of this Application can hold the next commit back");
+    let fix = "If you have merged a correction or a revert, and the earlier sync still runs, end that sync.";
+    findings.warning(warning.cause(&cause).fix(fix).next(termination(observation)));
 }

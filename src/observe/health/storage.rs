@@ -133,7 +133,7 @@ fn with_disk_error(observation: &Observation, pod: &Value, problem: Problem) -> 
             let problem = problem.cause(&error.text).seen(cause::log_of(pod, error.time, observation.time));
             problem.fix(fix).also("Kafka uses a repaired disk only after a restart.")
         }
-        None => problem.cause(&format!("{}; the end of its log names no disk", cause::UNKNOWN)),
+        None => problem.unexplained("the end of its log names no disk"),
     }
 }
 

@@ -13,7 +13,7 @@ use crate::observe::live::{Job, Workload};
 use crate::observe::read::POD;
 use crate::observe::rollout::{self, pods_of};
 use crate::observe::sidecar::{self, HeldPod};
-use crate::observe::{Fact, Observation, advice, log, pod, roll};
+use crate::observe::{Fact, Observation, log, pod, roll};
 
 /// A StatefulSet or Deployment.
 #[derive(Debug, Serialize)]
@@ -49,7 +49,7 @@ pub fn components(observation: &Observation, findings: &mut Findings) -> Vec<Com
                 Problem::new(Kind::MissingPods, name, format!("{ready} of {} pods are Ready", progress.total));
             let problem = match refusal(observation, workload) {
                 Some(cause) => problem.explained(cause),
-                None => problem.cause(&format!("{}; Kubernetes reports no recent refusal", cause::UNKNOWN)),
+                None => problem.unexplained("Kubernetes reports no recent refusal"),
             };
             let problem = problem.next(describe(observation, workload)).advised(observation);
             findings.of(layer(&workload["spec"]["template"], problem.kind)).problem(problem);
@@ -136,12 +136,9 @@ pub fn jobs(observation: &Observation, findings: &mut Findings) -> Fact<Jobs> {
             (false, false) => (Kind::JobStuck, "this Job is stuck"),
         };
         let usual = if has_failed { "Correct the cause. `cpgen apply` then runs the Job again." } else { "" };
-        let fix = advice::about(&found.cause).map_or(usual, |advice| advice.fix);
-        let next = if found.next.is_empty() { describe(observation, job) } else { found.next };
-        let finding = Problem { evidence: found.evidence, ..Problem::new(kind, name, text) }
-            .cause(&found.cause)
-            .fix(fix)
-            .next(next);
+        let fix = found.advice().map_or(usual, |advice| advice.fix);
+        let next = if found.next.is_empty() { describe(observation, job) } else { found.next.clone() };
+        let finding = Problem::new(kind, name, text).caused_as(&found).fix(fix).next(next);
         findings.add(!is_retrying, if has_failed { of_schedule(observation, job, suspect, finding) } else { finding });
     }
     Fact::Known(jobs)

@@ -44,10 +44,7 @@ pub fn add(observation: &mut Observation, pod: &Value, tasks: &[String], output:
             "stall" => {
                 observation.evidence.stalls.extend(stall(answer).map(|stall| (pod::name(pod).to_owned(), stall)))
             }
-            "hold" => observation
-                .evidence
-                .holds
-                .extend(answer.ok().map(|why| (pod::name(pod).to_owned(), why.replace('\n', "; ")))),
+            "hold" => answer.iter().for_each(|output| add_hold(observation, pod, output)),
             // After a change, one kubelet may have refreshed the file before another.
             "voters" => observation.voters = observation.voters.max(count(answer)),
             "ensemble" => observation.ensemble = observation.ensemble.max(count(answer)),
@@ -68,6 +65,12 @@ pub fn add(observation: &mut Observation, pod: &Value, tasks: &[String], output:
     let interior =
         if answers.is_empty() && !tasks.is_empty() { Fact::Unknown(missing()) } else { Fact::Known(interior) };
     observation.interiors.insert(pod::name(pod).to_owned(), interior);
+}
+
+fn add_hold(observation: &mut Observation, pod: &Value, output: &str) {
+    let (name, (reason, seconds)) = (pod::name(pod), output.rsplit_once("\nleft=").unwrap_or((output, "")));
+    observation.evidence.holds.insert(name.to_owned(), reason.replace('\n', "; "));
+    observation.evidence.hook_seconds.extend(seconds.trim().parse().ok().map(|seconds| (name.to_owned(), seconds)));
 }
 
 fn count(answer: Result<&str, Reason>) -> Option<usize> {

@@ -56,7 +56,12 @@ files() {
   done </proc/1/limits
 }
 
-hold() { cat /tmp/hold; }
+# Prints why the preStop hook waits, and then in how many seconds it gives up, if it says so.
+hold() {
+  cat /tmp/hold || return
+  [[ ! -s /tmp/hold || ! -s /tmp/hold-left ]] || echo "left=$(</tmp/hold-left)"
+}
+
 voters() { wc -l </etc/cpgen/live/controllers || wc -l </etc/cpgen/live/members; } 2>/dev/null
 ensemble() { wc -l <"/etc/cpgen/live/$1"; }
 

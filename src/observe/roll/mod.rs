@@ -14,7 +14,7 @@ use serde_json::Value;
 use super::read::surroundings::BUDGET;
 use super::rollout::pods_of;
 use super::{Fact, Observation, pod};
-use crate::model::resolved::BATCH_ANNOTATION;
+use crate::model::resolved::{BATCH_ANNOTATION, CLOSING_ANNOTATION};
 pub use hazards::terminating;
 pub use nodes::{is_foreign_zookeeper, platform};
 pub(super) use partitions::{contradiction, controller_count};
@@ -47,6 +47,11 @@ pub fn is_node(pod: &Value) -> bool {
 /// Returns `kafka.rollout.batch` of a workload.
 pub fn batch_size(workload: &Value) -> usize {
     workload["metadata"]["annotations"][BATCH_ANNOTATION].as_str().and_then(|size| size.parse().ok()).unwrap_or(1)
+}
+
+/// True if a workload has `kafka.rollGate.closeBudget`.
+pub fn closes_budget(workload: &Value) -> bool {
+    workload["metadata"]["annotations"][CLOSING_ANNOTATION].is_string()
 }
 
 /// Returns all disruption budgets of the namespace.

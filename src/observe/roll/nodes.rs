@@ -141,6 +141,7 @@ fn node(observation: &Observation, Seat { pod, workload, is_settled }: &Seat) ->
         pulse: pulse(observation, pod),
         is_cut_off: quorum.is_none() && is_cut_off(observation, pod),
         is_ready: Pod(pod).reports_ready(),
+        may_close_budget: super::closes_budget(workload) && pod::is_kafka_node(pod) && has_opened_port(pod),
         is_settled: *is_settled,
         is_stopping: pod::is_stopping(pod),
         recovers_logs: recovery == Fact::Known(true),
@@ -151,6 +152,10 @@ fn node(observation: &Observation, Seat { pod, workload, is_settled }: &Seat) ->
         hazards: [hazards::in_claims(observation, pod), state_topics::hazards(observation, pod)].concat(),
         ..Node::default()
     }
+}
+
+fn has_opened_port(pod: &Value) -> bool {
+    Pod(pod).containers().any(|one| pod::main(pod)["name"] == one.name() && one.has_passed_startup_probe())
 }
 
 fn pulse(observation: &Observation, pod: &Value) -> Pulse {

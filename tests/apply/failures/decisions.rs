@@ -140,7 +140,8 @@ fn slim(world: &mut World) {
         let pod =
             pods.iter().find(|pod| pod["metadata"]["ownerReferences"][0]["name"] == set["metadata"]["name"]).unwrap();
         set["spec"]["template"]["spec"] = json!({ "containers": pod["spec"]["containers"] });
-        json_patch::merge(set, &json!({ "metadata": { "managedFields": null, "annotations": null } }));
+        let annotations = json!({ "kubectl.kubernetes.io/last-applied-configuration": null });
+        json_patch::merge(set, &json!({ "metadata": { "managedFields": null, "annotations": annotations } }));
     }
 }
 
@@ -152,7 +153,12 @@ fn try_all(layout: Layout) -> usize {
         let (_, mut healthy) = platform(layout, shape);
         slim(&mut healthy);
         let (failures, has_three) = (small_failures(healthy.truth()), matches!(shape, Shape::Usual | Shape::Ephemeral));
-        for &limit in if has_three { &LIMITS[..] } else { &LIMITS[..1] } {
+        let limits = match shape {
+            _ if has_three => &LIMITS[..],
+            Shape::ClosingBudget => &[Limit::Nothing, Limit::Forbidden(&["pods/exec"])],
+            _ => &LIMITS[..1],
+        };
+        for &limit in limits {
             let states = Vec::from_iter(
                 failures.iter().filter(|faults| limit != Limit::Early || shows_early(healthy.truth(), faults)),
             );

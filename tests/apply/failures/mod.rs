@@ -42,10 +42,18 @@ enum Shape {
     ScaledByHand,
     /// A broker without a pod leads a partition at min ISR, which broker 0 follows.
     OutsideBrokers,
+    ClosingBudget,
 }
 
-const SHAPES: [Shape; 6] =
-    [Shape::Usual, Shape::Ephemeral, Shape::OneVoter, Shape::FiveVoters, Shape::ScaledByHand, Shape::OutsideBrokers];
+const SHAPES: [Shape; 7] = [
+    Shape::Usual,
+    Shape::Ephemeral,
+    Shape::OneVoter,
+    Shape::FiveVoters,
+    Shape::ScaledByHand,
+    Shape::OutsideBrokers,
+    Shape::ClosingBudget,
+];
 
 impl Layout {
     /// The section of the voters, which is also the name of their component.
@@ -70,6 +78,9 @@ impl Layout {
             Shape::FiveVoters | Shape::ScaledByHand => 5,
             _ => 3,
         });
+        if shape == Shape::ClosingBudget {
+            values["kafka"]["rollGate"]["closeBudget"] = true.into();
+        }
         let disks = [("kafka", "disk0"), ("kraft", "metadata"), ("zookeeper", "data"), ("zookeeper", "log")];
         for (section, disk) in disks {
             if shape == Shape::Ephemeral && ["kafka", self.voters()].contains(&section) {
@@ -104,6 +115,7 @@ fn platform_with(layout: Layout, shape: Shape, overlay: &Value) -> (Lab, World) 
     ]);
     let mut world = lab.answering("old");
     let mut truth = Truth::of_pods(&world);
+    truth.closes_budget = shape == Shape::ClosingBudget;
     let brokers = truth.servers.iter().filter(|server| server.is_broker).count();
     for first in 0..brokers {
         let replicas = Vec::from_iter((first..first + brokers.min(3)).map(|broker| broker % brokers));

@@ -2,7 +2,8 @@
 
 use super::*;
 use crate::apply::lab::{start_pod, start_watcher, wanted};
-use crate::support::memory::End;
+use crate::support::binary::project;
+use crate::support::memory::{End, Manager};
 
 const SET: &str = "statefulset.apps/orders-kafka";
 const ALL_WAIVERS: &str = "--accept needed-pod,unchecked-stop";
@@ -334,4 +335,40 @@ fn only_a_server_that_would_ignore_sigterm_gets_a_short_grace_period() {
         run(&lab, &mut world, "-f all.yaml", 0, "kafka-1 kafka-2 kafka-0", "complete");
         assert_eq!(world.truth().graces, Vec::from_iter(is_short.then(|| ("orders-kafka-1".to_owned(), 30))));
     }
+}
+
+#[test]
+fn a_repair_gets_through_a_closed_budget_and_no_broker_that_closes_it_counts_as_idle() {
+    let (lab, mut start) = platform(Layout::Separate, Shape::ClosingBudget);
+    start.fail(&[(1, Lagging)]);
+    run(&lab, &mut start.clone(), "-f brokers.yaml", 0, "kafka-1 kafka-2 kafka-0", "complete");
+    run(&lab, &mut start.clone(), "restart orders-kafka-1 --accept unhealthy", 0, "kafka-1", "1 of 1 restarted");
+
+    let mut world = start.clone();
+    lab.run(&mut world, "-f old.yaml --set kafka.networkPolicy.enabled=true", End::Never);
+    assert!(world.of_kind("NetworkPolicy").next().is_some() && world.truth().stopped.is_empty());
+
+    start.fail(&[(2, Lagging)]);
+    start.forbidden = &["pods/exec"];
+    run(&lab, &mut start, "-f brokers.yaml", 1, "", "is not Ready");
+}
+
+#[test]
+fn a_platform_of_0_5_that_kubectl_has_applied_rolls_by_the_same_facts() {
+    let release = project("tests/releases/a1f136af").display().to_string();
+    let text = std::fs::read_to_string(format!("{release}/manifests/zookeeper.yaml")).unwrap();
+    let manifests =
+        Vec::from_iter(serde_yaml::Deserializer::from_str(&text).map(|one| Value::deserialize(one).unwrap()));
+    let (lab, mut world) = (Lab::new(&[]), World::answering());
+    world.apply_all(&manifests, Manager::ClientSide);
+    world.settle();
+    world.truth = Some(Truth::of_pods(&world));
+    world.truth().add_partition("orders", &[0, 1, 2], 2);
+    world.settle();
+    let line = format!("-f {release}/values/zookeeper.yaml --set kafka.podAnnotations.a=b");
+    world.fail(&[(1, Lagging)]);
+    world.fail(&[(3, Frozen), (4, Frozen)]);
+    run(&lab, &mut world, &line, 1, "", "has no leader");
+    world.fail(&[(3, Healthy), (4, Healthy)]);
+    run(&lab, &mut world, &line, 0, "legacy-kafka-1 legacy-kafka-2 legacy-kafka-0", "complete");
 }

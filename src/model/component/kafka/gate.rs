@@ -4,7 +4,7 @@ use kube_verdict::source::Findings;
 use serde_json::{Value, json};
 
 use super::COMPONENT;
-use crate::model::component::derived::{hook_seconds, limit_hook};
+use crate::model::component::derived::{budget, hook_seconds, limit_hook};
 use crate::model::part::format::Seconds;
 use crate::model::part::workload::PodManagement;
 use crate::model::resolved::{Context, Files, Instance, Pool, env};
@@ -41,6 +41,9 @@ pub fn add(context: &Context, pool: &Pool, instance: &mut Instance, live: &mut F
     if let Some(controllers) = context.facts.controllers.as_ref().filter(|_| pool.roles.is_controller) {
         live.file("majority.sh", "part/majority.sh").addresses("members", &controllers.hosts);
         live.file("stopping.jar", "stopping/cpgen.jar");
+        if let Some(service) = ready_service(context) {
+            live.text("ready-service", format!("{}\n", context.host(&service)));
+        }
     }
     if context.facts.cluster.has_named_pools() {
         let Turn { number, turns, quiet_seconds } = turn(context, pool);
@@ -55,6 +58,15 @@ pub fn add(context: &Context, pool: &Pool, instance: &mut Instance, live: &mut F
         }
         instance.termination_grace_period_seconds += gate.pool_hold_seconds.0;
     }
+}
+
+/// Returns the name of the headless Service with only the Ready pods, by which combined nodes see that all are being deleted.
+///
+/// If each pool has one node, a rolling update deletes all at once too, so there is none.
+pub fn ready_service(context: &Context) -> Option<String> {
+    let (gate, pools) = (&context.values.kafka.roll_gate, || context.facts.cluster.pools_of(&COMPONENT));
+    let is_useful = pools().any(|pool| pool.roles.is_controller) && pools().any(|pool| pool.nodes.len() > 1);
+    (is_useful && gate.enabled && gate.hold_seconds.0 > 0).then(|| format!("{}-ready", context.name(&COMPONENT, None)))
 }
 
 /// Mounts `dev.cpgen.mbeans.Agent` if the image has no Jolokia. It goes to the last folder in which `attach` looks for Jolokia,
@@ -110,6 +122,9 @@ pub fn check(context: &Context, findings: &mut Findings) {
     check_order(context, findings);
     check_timeout(context, findings);
     let gate = &context.values.kafka.roll_gate;
+    if !gate.enabled {
+        budget::warn(context, &["kafka", "rollGate", "enabled"], findings);
+    }
     let holds = gate.enabled && gate.hold_seconds.0 > 0 && gate.pool_hold_seconds.0 > 0;
     if context.facts.cluster.has_named_pools() && !holds {
         let sentence = "pools roll side by side, and nothing keeps them from stopping brokers at the same time";

@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 use super::advertise::Listeners;
 use super::tiering::MetadataClient;
 use super::{COMPONENT, DERIVED, DISK, gate, properties, reporters, security};
-use crate::model::component::derived::oauth;
+use crate::model::component::derived::{budget, oauth};
 use crate::model::component::derived::{install_on_class_path, refuse_derived, statefulset_strategy};
 use crate::model::part::format::short_label;
 use crate::model::part::resources::HeapRule;
@@ -70,6 +70,12 @@ impl<'a> Nodes<'a> {
             stateful_set.annotations.insert(BATCH_ANNOTATION.to_owned(), own.rollout.batch.0.to_string());
         }
         instance.objects.push(stateful_set);
+        if budget::is_on(context) && !pool.roles.is_broker {
+            instance.readiness_probe =
+                budget::controller_readiness(context, &pool.workload.probes.readiness, self.serving_port(), &[]);
+        }
+        budget::equip(context, &mut instance);
+        budget::check(context, &pool.path(&[]), &pool.workload, findings);
         if self.has_jolokia() {
             instance.ports.push(NamedPort::new("jolokia", own.roll_gate.port.0));
         }
@@ -203,6 +209,7 @@ impl<'a> Nodes<'a> {
         }
         if context.values.kafka.roll_gate.enabled {
             gate::add(context, pool, instance, &mut live);
+            budget::add_files(context, &COMPONENT, self.listeners.client_port(), &mut live);
         }
         (config, live)
     }

@@ -191,6 +191,9 @@ pub struct RollGate {
     /// Seconds that a stopping node of `kafka.pools` waits at most while partitions are under-replicated or the quorum needs it.
     /// They are added to its grace period, unless it has `shutdownNoticeSeconds`.
     pub pool_hold_seconds: Seconds,
+    /// Close the PodDisruptionBudget while Kafka cannot spare a pod, so that node drains wait: a broker or controller that has
+    /// fallen behind turns not Ready. Changing it restarts the controllers or ZooKeeper, whose probes then run every 5 seconds.
+    pub close_budget: bool,
 }
 
 impl Default for RollGate {
@@ -201,6 +204,7 @@ impl Default for RollGate {
             give_up_after_seconds: None,
             hold_seconds: Seconds(180),
             pool_hold_seconds: Seconds(3600),
+            close_budget: false,
         }
     }
 }

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use indexmap::IndexMap;
 use kube_verdict::pod::items;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
-use super::COMPONENT;
 use super::advertise::Listeners;
+use super::{COMPONENT, gate};
 use crate::model::binding::admitted_namespaces;
 use crate::model::part::listener::Listener;
 use crate::model::resolved::{
-    CONTROLLER_CLIENTS, Context, Instance, METRICS, all_pools, clients_rule, open_rule, policy, ports,
+    CONTROLLER_CLIENTS, Context, Instance, METRICS, TemplateObject, all_pools, clients_rule, open_rule, policy, ports,
 };
 
 /// Returns the labels of the pods of all pools. `main` is the instance of `kafka` itself.
@@ -37,6 +37,10 @@ pub fn add(context: &Context, instances: &mut [Instance], listeners: &Listeners)
     // A mesh protects only the ports that it knows from Services.
     ports.extend(main.ports.iter().find(|port| port.name == "jolokia").cloned());
     main.add_headless_service(&selector, &ports);
+    if let Some(name) = gate::ready_service(context) {
+        let fields = Map::from_iter([("selector".to_owned(), json!(selector))]);
+        main.objects.push(TemplateObject { name, ..main.object("service-ready.yaml", fields) });
+    }
     main.add_budget(&pool.workload, &selector, pods);
     if !rules.is_empty() {
         main.objects.push(policy(main, &selector, rules));

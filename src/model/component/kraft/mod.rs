@@ -14,10 +14,10 @@ use kafka_verdict::property::Server;
 use kube_verdict::source::Findings;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::model::component::derived::{
-    hold_for_quorum, install_on_class_path, limit_hook, refuse_derived, statefulset_strategy,
+    budget, hold_for_quorum, install_on_class_path, limit_hook, refuse_derived, statefulset_strategy,
 };
 use crate::model::component::{Component, License};
 use crate::model::part::disk::Disk;
@@ -33,7 +33,7 @@ use crate::model::part::workload::{NetworkPolicySettings, PodManagement, Rollout
 use crate::model::resolved::{
     AUTHORIZED, Audience, Authorizer, CONTROLLER_CLIENTS, Context, ControllerRole, Controllers, Endpoint, Files,
     Handler, Instance, InstancePlan, Java, NamedPort, Pool, Properties, Roles, STATEFUL_SET, authorize,
-    enable_migration, enterprise, env, keep_jmx, kept, probe, telemetry, telemetry_secrets, topic_defaults,
+    enable_migration, enterprise, env, keep_jmx, kept, telemetry, telemetry_secrets, topic_defaults,
 };
 use crate::model::section::Metadata;
 use crate::model::values::Values;
@@ -245,7 +245,8 @@ fn controller(
         context.error(findings, "ordered-quorum", &path, sentence, "remove it: `Parallel` is the default");
     }
     let mut instance = Instance::new(context, &plan);
-    instance.readiness_probe = readiness(&workload.probes.readiness, listener.port.0);
+    instance.readiness_probe =
+        budget::controller_readiness(context, &workload.probes.readiness, listener.port.0, &["last-good.sh"]);
     instance.secrets.extend(telemetry_secrets(context));
     instance.secrets.extend(inherited::secrets(context));
     context.facts.peers.equip(&mut instance);
@@ -270,6 +271,9 @@ fn controller(
     if role.has_format_guard() {
         let own_brokers = context.facts.kafka.as_ref().filter(|kafka| !kafka.external);
         live.addresses("brokers", own_brokers.map(|kafka| kafka.hosts.as_slice()).unwrap_or_default());
+        budget::add_files(context, &COMPONENT, listener.port.0, &mut live);
+    } else {
+        budget::warn(context, &["kraft", "formatGuard", "enabled"], findings);
     }
     live.file("jolokia.sh", "part/jolokia.sh").file("last-good.sh", "part/last-good.sh");
     context.values.kafka.guard_disks(context.facts.metadata, &mut live);
@@ -278,6 +282,8 @@ fn controller(
     instance.add_files(context, &plan, config, live, findings);
     install_on_class_path(context, &plan, &own.plugins, &mut instance, findings);
     instance.add_objects(&plan, STATEFUL_SET);
+    budget::equip(context, &mut instance);
+    budget::check(context, &plan.section, workload, findings);
     if own.format_guard.enabled {
         instance.add_peer_port(NamedPort::new("jolokia", own.format_guard.port.0));
     }
@@ -289,14 +295,6 @@ fn controller(
         protocol: listener.protocol(),
     });
     instance
-}
-
-/// Returns the readiness probe. Its port and its first half stand in the pod: a ConfigMap changes under all controllers at once.
-fn readiness(settings: &Probe, port: u32) -> Value {
-    let script = "/etc/cpgen/live/last-good.sh";
-    let command = format!(": <>/dev/tcp/127.0.0.1/{port} && {{ [ ! -e {script} ] || bash {script}; }}");
-    let own = || json!({ "exec": { "command": ["bash", "-c", command] } });
-    probe(&Probe { handler: Some(settings.handler.clone().unwrap_or_else(own)), ..settings.clone() }, &Handler::None)
 }
 
 fn environment(own: &Kraft, pool: &Pool, cluster_id: &str) -> Vec<Value> {

@@ -6,13 +6,14 @@ use serde_json::{Map, Value, json};
 
 use super::super::derived::{
     add_program, check_program, job_limits, program_files, program_plan, program_workload, refuse_derived,
-    run_on_change,
+    run_on_change, run_once,
 };
 use super::kept::Used;
 use super::{
     COMPONENT, Provisioning, Scope, connectors, groups, index, quotas, schemas, servers, state, statements, teams,
     topics, users,
 };
+use crate::model::SyncTool;
 use crate::model::part::lines::Feature;
 use crate::model::resolved::{
     Context, Files, Instance, InstancePlan, JOB, Kafka, MAIN, Properties, SecretFiles, TemplateObject, env,
@@ -91,7 +92,11 @@ impl<'a> Job<'a> {
         instance.add_files(context, &plan, config, Files::default(), findings);
         instance.fail_without_secrets();
         instance.add_objects(&plan, JOB);
-        run_on_change(&mut instance);
+        // Beside a hook in the last wave, Argo CD waits without a limit until all workloads are healthy, and a revert waits too.
+        match &context.values.gitops.runner {
+            Some(runner) if runner.always_roll && runner.tool == SyncTool::Argocd => run_once(&mut instance, None),
+            _ => run_on_change(&mut instance),
+        }
         instance.objects.push(cron_job(&context.values.provisioning, &instance));
         for job in instance.objects.iter_mut().filter(|object| [JOB, "cronjob.yaml"].contains(&object.template)) {
             job.fields.insert("activeDeadlineSeconds".into(), context.values.provisioning.deadline_seconds.0.into());

@@ -73,6 +73,8 @@ impl Truth {
         let server = |pod: &str| &self.servers[self.find(pod).unwrap()];
         let (code, output) = match words[..] {
             ["jolokia" | "zookeeper", pod, ..] => self.reply(server(pod)),
+            // Only brokers and voters have metrics here.
+            ["exporter", pod, ..] if self.find(pod).is_none() => ("1", String::new()),
             ["exporter", pod, ..] => match self.reply(server(pod)) {
                 ("0", _) => ("0", exported(&self.beans(server(pod)))),
                 silence => silence,

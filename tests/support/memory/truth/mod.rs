@@ -79,6 +79,8 @@ pub struct Truth {
     pub partitions: Vec<Partition>,
     pub has_zookeeper: bool,
     pub is_ephemeral: bool,
+    /// True if each Kafka node that has fallen behind is not Ready, which is the most that `closeBudget` could do.
+    pub closes_budget: bool,
     /// The leader of the quorum, or the last one.
     pub last_leader: usize,
     /// With ZooKeeper, the broker that is the controller, or was last.

@@ -8,7 +8,7 @@ use super::super::admission::main_container;
 use super::super::controllers::is_ready;
 use super::super::{World, label, text};
 use super::Condition::{self, *};
-use super::{Server, Truth};
+use super::{STEPS_TO_JOIN, Server, Truth};
 
 fn component(object: &Value) -> &str {
     label(object, "app.kubernetes.io/name")
@@ -54,6 +54,7 @@ impl Truth {
         match server.condition {
             Pending | Crashing | Missing => false,
             Lost => true,
+            Lagging | CutOff | Frozen if self.closes_budget && (server.is_broker || !self.has_zookeeper) => false,
             _ if server.is_broker => server.steps_to_join == 0,
             Frozen if self.has_zookeeper => self.is_early,
             _ => !self.has_zookeeper || self.is_in_ensemble(server),
@@ -74,7 +75,7 @@ impl Truth {
                 container["lastState"] = json!({ "terminated": { "exitCode": 137, "reason": "OOMKilled" } });
                 container["restartCount"] = 5.into();
             }
-            _ => {}
+            _ => container["started"] = (!server.is_broker || server.steps_to_join < STEPS_TO_JOIN).into(),
         }
         let ready = json!({ "type": "Ready", "status": if self.is_ready(server) { "True" } else { "False" } });
         json!({ "phase": "Running", "podIP": "10.0.0.1", "conditions": [ready], "containerStatuses": [container] })
