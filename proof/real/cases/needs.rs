@@ -88,10 +88,10 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
     if has_any(chosen, &["backup::", "minimal_plans::restore"]) {
         build::go::source_of("snapshots")?;
     }
-    if chosen.iter().any(|(case, _)| case.name.starts_with("gitops::") && case.name != "gitops::flux") {
+    if chosen.iter().any(|(case, _)| case.name.starts_with("gitops::") && !case.name.ends_with("flux")) {
         crate::real::gitops::argocd::programs()?;
     }
-    if has_any(chosen, &["gitops::flux", "strict::cert_manager", "applications::issued"]) {
+    if has_any(chosen, &["gitops::flux", "gitops::reverts_flux", "strict::cert_manager", "applications::issued"]) {
         build::go::build("add-ons")?;
         build::go::source_of("add-ons")?;
     }

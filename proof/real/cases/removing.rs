@@ -24,7 +24,11 @@ const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case
 }
 
 /// These cases run on real nodes.
-pub const CASES: &[Case] = &[case("removing::separate", separate), case("removing::combined", combined)];
+pub const CASES: &[Case] = &[
+    case("removing::separate", separate),
+    case("removing::combined", combined),
+    case("removing::namespace", namespace),
+];
 
 const NODES: &str = "apps.kubernetes.io/pod-index";
 const APPROVED: &str = "asked us to exit controlled shutdown";
@@ -122,4 +126,13 @@ fn combined(stand: &mut Stand) -> Result<String> {
     let (by_cpgen, approved) = together(&|| Ok(()))?;
     uninstall.ends(0, &[])?;
     Ok(format!("helm uninstall with a late node: {by_helm} s; cpgen uninstall: {by_cpgen} s, {approved} of 3 approved"))
+}
+
+/// Kubernetes deletes the pods of a namespace before its Services. No hook of a combined node waits for its limit.
+fn namespace(stand: &mut Stand) -> Result<String> {
+    let values = json!({ "kafka": { "roles": ["broker", "controller"], "rack": { "from": "none" } } });
+    let (cluster, platform, _) = installed(stand, "deleted", &values)?;
+    Client::outside(cluster, &platform, Line::V8)?.make_topic(TOPIC, 6, 3)?;
+    let delete = || cluster.ask(&["delete", "namespace", "deleted", "--wait=false"]).map(drop);
+    Ok(format!("all nodes stopped in {} s", stop(cluster, &platform, Duration::from_secs(120), delete)?.0))
 }

@@ -13,7 +13,7 @@ impl Tool for Flux<'_> {
     fn verdict(&self, repository: &Repository) -> Result<(Verdict, String)> {
         let program = go::build("add-ons")?.join("flux");
         // The second Kustomization depends on the first.
-        for kustomization in example("flux-runner.yaml")? {
+        for kustomization in example("flux-runner.yaml")?.iter().filter(|object| object["kind"] == "Kustomization") {
             let text =
                 |pointer: &str| kustomization.pointer(pointer).and_then(Value::as_str).context("no Kustomization");
             let (name, path) = (text("/metadata/name")?, text("/spec/path")?);

@@ -1,7 +1,8 @@
-//! The roller on real nodes, under writes.
+//! The roller and node drains on real nodes, under writes.
 
 mod bad_change;
 mod benchmark;
+mod draining;
 mod ephemeral_zookeeper;
 mod no_leader;
 mod sick_brokers;
@@ -22,6 +23,10 @@ pub const CASES: &[Case] = &[
     case("roller::ephemeral_zookeeper", ephemeral_zookeeper::run),
     case("roller::bad_change", bad_change::run),
     case("roller::benchmark", benchmark::run),
+    case("draining::under_lag", draining::under_lag),
+    case("draining::control", draining::control),
+    case("draining::faults", draining::faults),
+    case("draining::zookeeper", draining::zookeeper),
 ];
 
 const NAMESPACE: &str = "roller";

@@ -58,9 +58,7 @@ fn pending(ward: &Ward) -> Result<()> {
 
 /// Broker 0 is Ready, and cannot fetch. A bad setting stops only that one.
 fn out_of_sync(ward: &Ward) -> Result<()> {
-    let rules = "add table inet cut; add chain inet cut out { type filter hook output priority 0; }; \
-                 add rule inet cut out oifname != lo tcp dport 9091 reject with tcp reset";
-    ward.sh(&format!("nsenter -t {} -n nft '{rules}'", ward.cluster.java_of(&ward.pods()?[0])?))?;
+    ward.cut(&ward.pods()?[0], "9091", "reject with tcp reset")?;
     ward.advice("under-replicated", "")?;
     let misspelt = json!({ "num.io.threads": 4, "ssl.cipher.suites": "TLS_AES_256_GCM_SHA385" });
     ward.stops(&["orders-kafka-0"], || ward.apply(&misspelt, "40s")?.ends(1, &["no further pod stops"]))?;

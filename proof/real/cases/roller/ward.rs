@@ -16,7 +16,7 @@ use crate::real::cluster::api::name;
 use crate::real::cluster::process::wait;
 use crate::real::platform::Platform;
 
-const JOLOKIA_PORT: u16 = 7777;
+pub(super) const JOLOKIA_PORT: u16 = 7777;
 
 pub(super) struct Ward<'w> {
     pub(super) cluster: &'w Cluster,
@@ -35,6 +35,20 @@ impl Ward<'_> {
 
     pub(super) fn pods(&self) -> Result<Vec<Value>> {
         self.platform.pods(self.cluster, "kafka")
+    }
+
+    pub(super) fn nft(&self, pod: &Value, commands: &str) -> Result<()> {
+        self.sh(&format!("nsenter -t {} -n nft '{commands}'", self.cluster.java_of(pod)?)).map(drop)
+    }
+
+    /// Gives a verdict of nftables to all that a pod sends to these ports of other pods, until it is replaced.
+    pub(super) fn cut(&self, pod: &Value, ports: &str, verdict: &str) -> Result<()> {
+        self.nft(pod, "add table inet cut; add chain inet cut out { type filter hook output priority 0; }")?;
+        self.nft(pod, &format!("add rule inet cut out oifname != lo tcp dport {{ {ports} }} {verdict}"))
+    }
+
+    pub(super) fn reconnect(&self, pod: &Value) -> Result<()> {
+        self.nft(pod, "delete table inet cut")
     }
 
     /// Fails unless `work` stops exactly these pods of StatefulSets.

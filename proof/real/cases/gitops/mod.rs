@@ -1,5 +1,7 @@
 //! Commits change a platform under Argo CD and Flux, while a producer writes with `acks=all`.
 
+mod reverts;
+
 use std::fs;
 use std::time::Instant;
 
@@ -30,6 +32,8 @@ const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case
 pub const CASES: &[Case] = &[
     case("gitops::argocd", argocd),
     case("gitops::flux", flux),
+    case("gitops::reverts_argocd", reverts::argocd),
+    case("gitops::reverts_flux", reverts::flux),
     case("gitops::folders", folders),
     case("gitops::risks", risks),
     case("gitops::start_and_end", start_and_end),
