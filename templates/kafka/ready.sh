@@ -15,9 +15,16 @@ pass() {
   exit
 }
 
+# note_ready_service: a name that has never resolved must not look like a deleted namespace to the hook.
+note_ready_service() {
+  [[ -s /etc/cpgen/live/ready-service && ! -e /tmp/ready-service-seen ]] || return 0
+  timeout 0.5 bash -c ': >"/dev/udp/$1/9"' - "$(</etc/cpgen/live/ready-service)" 2>/dev/null && : >/tmp/ready-service-seen
+}
+
 is_open 127.0.0.1 "$CPGEN_READY_PORT" || exit 1
 [[ -e /tmp/without-jolokia || -d /tmp/fallback ]] && pass
 if [ "$(cat $latch 2>/dev/null)" = "$started" ]; then
+  note_ready_service
   [ ! -e /etc/cpgen/live/budget.sh ] || exec bash /etc/cpgen/live/budget.sh
   exit 0
 fi

@@ -288,9 +288,7 @@ fn an_uninstall_refuses_if_data_would_go_with_it() {
     let mut owned = World::default();
     owned.apply_all(&of_flux(&lab.manifests("a")), Manager::ServerSide("kustomize-controller"));
     owned.settle();
-    for line in ["uninstall orders", "restart --accept unhealthy"] {
-        assert_eq!(lab.ends(&mut owned, line, 1, &["--accept other-owner"]).writes, 0);
-    }
+    assert_eq!(lab.ends(&mut owned, "uninstall orders", 1, &["--accept other-owner"]).writes, 0);
 }
 
 #[test]

@@ -14,7 +14,7 @@ const MIRRORED: &str =
     "{ security: { mode: strict }, monitoring: { enabled: true }, mirrors: { a: { source: { bootstrap: 'a:1' } } } }";
 
 /// Platforms that together render every template of every component.
-const PLATFORMS: [&str; 10] = [
+const PLATFORMS: [&str; 11] = [
     MIRRORED,
     "
 security: { mode: strict, issuer: { name: own } }
@@ -75,6 +75,7 @@ restProxy: { networkPolicy: { enabled: true }, autoscaling: { maxReplicas: 9 } }
 controlCenter: { enabled: true, networkPolicy: { enabled: true } }
 platform: { edition: enterprise }
 ",
+    "kafka: { roles: [broker, controller], rollGate: { closeBudget: true } }",
 ];
 
 fn platforms() -> Vec<Platform> {

@@ -121,6 +121,8 @@ fn healthy_combined_nodes_stop_together_if_all_are_deleted_before_their_services
     ] {
         let pod = member(names, "3", more);
         pod.0.write("etc/live/ready-service", "ready\n");
+        assert!(second.is_none() || signalled(&pod, 3000).is_none(), "the Service has never resolved");
+        pod.0.write("tmp/ready-service-seen", "");
         assert_eq!(signalled(&pod, 3000), second, "{why}");
     }
 }

@@ -4,17 +4,52 @@ use serde_json::{Value, json};
 
 use super::KAFKA;
 use super::erasure::{partitions, problem};
+use super::faults::Fault;
 use super::site::{Site, ago};
 
-/// Broker 0 is out of sync.
-fn lagging() -> Site {
+/// The warnings that come only beside a problem.
+pub const WAITS: &[Fault] = &[
+    ("drain-unguarded", lag),
+    ("drain-waits", close_budget),
+    ("sync-waits", |site| crash_during_sync(site, "Complete", true)),
+];
+
+fn with(fault: impl Fn(&mut Site)) -> Site {
     let values = KAFKA.replace("kafka: {", "kafka: { rollGate: { closeBudget: true },");
-    let site = Site::of(&format!("{values}connect: {{ enabled: false }}"));
-    partitions(&site, &[("1,2,0", "1,2")]);
+    let mut site = Site::of(&format!("{values}connect: {{ enabled: false }}"));
+    fault(&mut site);
+    site
+}
+
+/// Broker 0 is out of sync.
+fn lag(site: &mut Site) {
+    partitions(site, &[("1,2,0", "1,2")]);
     let topic = "Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n";
     site.folder.write("topics", format!("{topic}{}", site.folder.read("topics")));
     site.replicas("orders-kafka-1", "UnderReplicatedPartitions", 1);
-    site
+}
+
+fn close_budget(site: &mut Site) {
+    lag(site);
+    let status = &mut site.object("orders-kafka-0")["status"];
+    status["conditions"] = json!([{ "type": "Ready", "status": "False" }]);
+    status["containerStatuses"][0]["ready"] = false.into();
+    site.other("PodDisruptionBudget", "orders-kafka")["status"] = json!({ "disruptionsAllowed": 0 });
+}
+
+fn crash_during_sync(site: &mut Site, runner_state: &str, has_sync_hook: bool) {
+    site.crash("orders-kafka-2", "ERROR no such class\n");
+    let provisioning = has_sync_hook.then_some(("provisioning", "Complete", "Sync"));
+    for (component, state, phase) in [("runner", runner_state, "PreSync")].into_iter().chain(provisioning) {
+        let name = format!("orders-{component}");
+        let mut job = super::causes::job(&name, 1, state);
+        job["metadata"]["labels"]["app.kubernetes.io/name"] = component.into();
+        job["metadata"]["labels"]["app.kubernetes.io/part-of"] = "confluent-platform".into();
+        let id = format!("kafka-prod:batch/Job:streaming/{name}");
+        job["metadata"]["annotations"] =
+            json!({ "argocd.argoproj.io/hook": phase, "argocd.argoproj.io/tracking-id": id });
+        site.objects.push(job);
+    }
 }
 
 fn warning(site: &Site, kind: &str) -> String {
@@ -29,22 +64,21 @@ fn warning(site: &Site, kind: &str) -> String {
 }
 
 #[test]
-fn a_closed_budget_has_its_reason_and_its_override_and_an_open_one_a_warning() {
-    let mut site = lagging();
-    assert!(warning(&site, "drain-unguarded").contains("would fall below min ISR"), "{}", site.screen(1));
-    let status = &mut site.object("orders-kafka-0")["status"];
-    status["conditions"] = json!([{ "type": "Ready", "status": "False" }]);
-    status["containerStatuses"][0]["ready"] = false.into();
-    site.other("PodDisruptionBudget", "orders-kafka")["status"] = json!({ "disruptionsAllowed": 0 });
-    let found = warning(&site, "drain-waits");
-    for words in ["not Ready: orders-kafka-0", "such as a-0", "--disable-eviction"] {
-        assert!(found.contains(words), "{}", site.screen(1));
+fn each_wait_has_its_reason_and_its_way_out() {
+    let words = [
+        ["would fall below min ISR", "Pause node drains"],
+        ["not Ready: orders-kafka-0; without orders-kafka-1", "--disable-eviction"],
+        ["without a limit", "argocd app terminate-op kafka-prod"],
+    ];
+    for ((kind, fault), words) in WAITS.iter().zip(words) {
+        let found = warning(&with(fault), kind);
+        assert!(words.iter().all(|words| found.contains(words)), "{kind}: {found}");
     }
 }
 
 #[test]
 fn a_hook_says_when_it_gives_up_and_what_stops_then() {
-    let mut site = lagging();
+    let mut site = with(lag);
     site.object("orders-kafka-2")["metadata"]["deletionTimestamp"] = json!(ago(-200));
     site.write("orders-kafka-2", "tmp/hold", "orders-kafka-1: 1 under-replicated partitions\n");
     site.write("orders-kafka-2", "tmp/hold-left", "45\n");
@@ -57,31 +91,9 @@ fn a_hook_says_when_it_gives_up_and_what_stops_then() {
 }
 
 #[test]
-fn a_sync_that_waits_for_a_broken_pod_has_the_command_that_ends_it() {
-    for (runner_state, has_sync_hook, waits) in
-        [("Complete", true, true), ("Complete", false, false), ("Suspended", false, true)]
-    {
-        let mut site = super::kafka();
-        site.crash("orders-kafka-2", "ERROR no such class\n");
-        let mut add_hook = |component: &str, state: &str, phase: &str| {
-            let name = format!("orders-{component}");
-            let mut job = super::causes::job(&name, 1, state);
-            job["metadata"]["labels"]["app.kubernetes.io/name"] = component.into();
-            job["metadata"]["labels"]["app.kubernetes.io/part-of"] = "confluent-platform".into();
-            let id = format!("kafka-prod:batch/Job:streaming/{name}");
-            job["metadata"]["annotations"] =
-                json!({ "argocd.argoproj.io/hook": phase, "argocd.argoproj.io/tracking-id": id });
-            site.objects.push(job);
-        };
-        add_hook("runner", runner_state, "PreSync");
-        if has_sync_hook {
-            add_hook("provisioning", "Complete", "Sync");
-        }
-        assert_eq!(
-            warning(&site, "sync-waits").contains("argocd app terminate-op kafka-prod"),
-            waits,
-            "{}",
-            site.screen(1)
-        );
+fn a_sync_without_a_hook_in_its_last_wave_waits_only_for_the_runner() {
+    for (runner_state, waits) in [("Complete", false), ("Suspended", true)] {
+        let site = with(|site| crash_during_sync(site, runner_state, false));
+        assert_eq!(!warning(&site, "sync-waits").is_empty(), waits, "{runner_state}");
     }
 }

@@ -12,7 +12,7 @@ use super::{KAFKA, next};
 use crate::support::binary::project;
 
 /// The kind of the first problem, or after `warning:` that of the first warning, and what causes it.
-type Fault = (&'static str, fn(&mut Site));
+pub type Fault = (&'static str, fn(&mut Site));
 
 const WATCHED: &str = "connect: { replicas: 1 }\ntopics: { payments: {} }";
 const BROKER: &str = "orders-kafka-1";
@@ -340,7 +340,7 @@ fn every_kind_has_a_fault_and_a_row_in_the_manual() {
     let [source, page] = ["src/observe/health/kind.rs", "docs/reference/status.md"]
         .map(|path| std::fs::read_to_string(project(path)).unwrap());
     let variants = source.split("pub enum Kind {").nth(1).unwrap().split('}').next().unwrap();
-    let faults = [COMEBACK, CLIENTS, PODS, KAFKA_ITSELF, WORK, STRICT, STREAMS].concat();
+    let faults = [COMEBACK, CLIENTS, PODS, KAFKA_ITSELF, WORK, STRICT, STREAMS, super::drains::WAITS].concat();
     for variant in variants.lines().filter_map(|line| line.trim().strip_suffix(',')) {
         let mut kinds = faults.iter().map(|(kind, _)| kind.trim_start_matches("warning:"));
         let kind = kinds.find(|kind| kind.replace('-', "").eq_ignore_ascii_case(variant)).expect(variant);

@@ -36,9 +36,16 @@ data:
       exit
     }
 
+    # note_ready_service: a name that has never resolved must not look like a deleted namespace to the hook.
+    note_ready_service() {
+      [[ -s /etc/cpgen/live/ready-service && ! -e /tmp/ready-service-seen ]] || return 0
+      timeout 0.5 bash -c ': >"/dev/udp/$1/9"' - "$(</etc/cpgen/live/ready-service)" 2>/dev/null && : >/tmp/ready-service-seen
+    }
+
     is_open 127.0.0.1 "$CPGEN_READY_PORT" || exit 1
     [[ -e /tmp/without-jolokia || -d /tmp/fallback ]] && pass
     if [ "$(cat $latch 2>/dev/null)" = "$started" ]; then
+      note_ready_service
       [ ! -e /etc/cpgen/live/budget.sh ] || exec bash /etc/cpgen/live/budget.sh
       exit 0
     fi
@@ -338,7 +345,7 @@ data:
     # has_no_ready_broker: whether every broker is Terminating or not Ready. From Kubernetes 1.34 on, that is the only sign of a deleted
     # namespace, whose Services outlast its pods.
     has_no_ready_broker() {
-      [ -s /etc/cpgen/live/ready-service ] && has_dns || return 1
+      [[ -s /etc/cpgen/live/ready-service && -e /tmp/ready-service-seen ]] && has_dns || return 1
       resolves "$(</etc/cpgen/live/ready-service)"
       # A timeout proves nothing.
       [ $? = 1 ] && has_dns

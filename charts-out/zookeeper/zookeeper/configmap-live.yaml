@@ -181,7 +181,7 @@ data:
     # has_no_ready_broker: whether every broker is Terminating or not Ready. From Kubernetes 1.34 on, that is the only sign of a deleted
     # namespace, whose Services outlast its pods.
     has_no_ready_broker() {
-      [ -s /etc/cpgen/live/ready-service ] && has_dns || return 1
+      [[ -s /etc/cpgen/live/ready-service && -e /tmp/ready-service-seen ]] && has_dns || return 1
       resolves "$(</etc/cpgen/live/ready-service)"
       # A timeout proves nothing.
       [ $? = 1 ] && has_dns

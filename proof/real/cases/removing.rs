@@ -133,6 +133,8 @@ fn namespace(stand: &mut Stand) -> Result<String> {
     let values = json!({ "kafka": { "roles": ["broker", "controller"], "rack": { "from": "none" } } });
     let (cluster, platform, _) = installed(stand, "deleted", &values)?;
     Client::outside(cluster, &platform, Line::V8)?.make_topic(TOPIC, 6, 3)?;
+    // Each new pod looks the Service up once, and DNS keeps that answer for 30 seconds.
+    std::thread::sleep(Duration::from_secs(40));
     let delete = || cluster.ask(&["delete", "namespace", "deleted", "--wait=false"]).map(drop);
     Ok(format!("all nodes stopped in {} s", stop(cluster, &platform, Duration::from_secs(120), delete)?.0))
 }

@@ -179,15 +179,15 @@ fn try_all(layout: Layout) -> usize {
 
 #[test]
 fn with_separate_controllers() {
-    assert_eq!(try_all(Layout::Separate), 25499);
+    assert_eq!(try_all(Layout::Separate), 28359);
 }
 
 #[test]
 fn with_combined_nodes() {
-    assert_eq!(try_all(Layout::Combined), 6296);
+    assert_eq!(try_all(Layout::Combined), 6978);
 }
 
 #[test]
 fn with_zookeeper() {
-    assert_eq!(try_all(Layout::Zookeeper), 20103);
+    assert_eq!(try_all(Layout::Zookeeper), 22395);
 }
