@@ -110,7 +110,7 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
     if has_any(chosen, &["connection::short_urls", "roller::no_leader"]) {
         build::conda::nginx()?;
     }
-    if has_any(chosen, &["helm::", "removing::", "pace::"]) {
+    if has_any(chosen, &["helm::", "draining::helm", "removing::", "pace::"]) {
         crate::helm::program()?;
     }
     Ok(())

@@ -9,9 +9,11 @@ use serde_json::{Value, json};
 
 use super::ward::{JOLOKIA_PORT, Ward, under_writes};
 use super::{IMPATIENT, NAMESPACE};
+use crate::real::cases::helm::Release;
 use crate::real::cases::planning::{TOPIC, installed};
 use crate::real::cluster::api::name;
 use crate::real::cluster::process::wait;
+use crate::real::platform::Platform;
 use crate::real::stand::Stand;
 
 const CLOSING_TIME: Duration = Duration::from_secs(30);
@@ -200,6 +202,42 @@ pub(super) fn zookeeper(stand: &mut Stand) -> Result<String> {
     ward.await_open_budget("kafka")?;
     let lines = [loses_quorum(&ward, "kafka", "2181")?, loses_quorum(&ward, "zookeeper", "2888, 3888")?];
     Ok(format!("a broker lags: {closed} s; {}", lines.join("; ")))
+}
+
+/// A slow move of a replica leaves the budget open, and `helm upgrade --wait` replaces a broker that has closed it.
+pub(super) fn helm(stand: &mut Stand) -> Result<String> {
+    stand.needs_power()?;
+    stand.clear()?;
+    stand.spend();
+    let platform = Platform::of_profile("nodes", NAMESPACE, &["--kube-version", stand.kube_version()]);
+    let ward = Ward { cluster: &stand.cluster, platform: platform.changed(&combined(true)) };
+    let release = Release::of(ward.cluster, &ward.platform)?;
+    release.render(&ward.platform)?;
+    release.helm("install kafka chart --wait --timeout 10m", 0, &[])?;
+    let (client, file) = (ward.client()?, ward.cluster.folder().join("move.json"));
+    client.tool("kafka-topics", &["--create", "--topic", "moved", "--replica-assignment", "0:1"])?;
+    client.fill("moved", 20_000)?;
+    let moves = json!({ "version": 1, "partitions": [{ "topic": "moved", "partition": 0, "replicas": [0, 2] }] });
+    std::fs::write(&file, moves.to_string())?;
+    let reassign = |flags: &[&str]| {
+        client.tool(
+            "kafka-reassign-partitions",
+            &[&["--reassignment-json-file", &*file.to_string_lossy()], flags].concat(),
+        )
+    };
+    reassign(&["--execute", "--throttle", "10000"])?;
+    ward.keeps_budget(&[0, 1, 2])?;
+    ensure!(reassign(&["--cancel"])?.contains("Successfully cancelled"), "the move has ended too early");
+
+    let traffic = client.produce(TOPIC, None, Some(5), "batch.size=1\n")?;
+    ward.begin_lag()?;
+    ward.await_budget("kafka", &[0], CLOSING_TIME)?;
+    traffic.stop()?;
+    release.render(&ward.platform.changed(&json!({ "kafka": { "config": { "num.io.threads": 4 } } })))?;
+    under_writes(&client, IMPATIENT, "helm upgrade", || {
+        release.helm("upgrade kafka chart --wait --timeout 10m", 0, &[])?;
+        ward.await_open_budget("kafka").map(drop)
+    })
 }
 
 /// Cuts pod 0 off the voters. A broker has fallen behind when it leaves the ISRs, and a voter at once.

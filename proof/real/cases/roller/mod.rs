@@ -26,6 +26,7 @@ pub const CASES: &[Case] = &[
     case("draining::under_lag", draining::under_lag),
     case("draining::control", draining::control),
     case("draining::faults", draining::faults),
+    case("draining::helm", draining::helm),
     case("draining::zookeeper", draining::zookeeper),
 ];
 
