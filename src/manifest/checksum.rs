@@ -76,6 +76,27 @@ fn kept_config_map(workload: &Value) -> Option<&str> {
     text(pod_volumes(workload).find(|volume| volume["name"] == "config")?, "/configMap/name")
 }
 
+/// Returns the checksum of the files with which the pods of a workload start.
+pub(crate) fn config_checksum(workload: &Value) -> &Value {
+    &workload["spec"]["template"]["metadata"]["annotations"][CHECKSUM_ANNOTATION]
+}
+
+/// Gives a manifest the scripts, jars and checksums of its live object. These are what differs between versions of cpgen.
+pub(crate) fn take_programs(manifest: &mut Value, live: &Value) {
+    let is_program = |name: &str| name == CHECKSUM_FILE || name.ends_with(".sh") || name.ends_with(".jar");
+    for field in ["data", "binaryData"] {
+        if let (Some(Value::Object(files)), Value::Object(live_files)) = (manifest.get_mut(field), &live[field]) {
+            files.retain(|name, _| !is_program(name));
+            files.extend(
+                live_files.iter().filter(|(name, _)| is_program(name)).map(|(name, text)| (name.clone(), text.clone())),
+            );
+        }
+    }
+    if config_checksum(manifest).is_string() {
+        manifest["spec"]["template"]["metadata"]["annotations"][CHECKSUM_ANNOTATION] = config_checksum(live).clone();
+    }
+}
+
 /// True for a Job whose name ends with a checksum of its spec.
 pub(crate) fn runs_on_change(object: &Value) -> bool {
     object["kind"] == "Job" && annotation(object, RUN_ANNOTATION) == Some("on-change")

@@ -15,7 +15,7 @@ mod script;
 mod size;
 
 pub use checksum::{CHECKSUM_ANNOTATION, RELOAD_ANNOTATION, reloads, stamp};
-pub(crate) use checksum::{config_maps, name_jobs, runs_on_change, stamp_pods};
+pub(crate) use checksum::{config_checksum, config_maps, name_jobs, runs_on_change, stamp_pods, take_programs};
 pub use labels::{label, labels_at, selects};
 pub use manifests::Manifests;
 pub(crate) use marks::{

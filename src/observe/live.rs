@@ -96,6 +96,10 @@ impl<'v> Pod<'v> {
         items(&self.0["status"], "containerStatuses").map(Container)
     }
 
+    pub fn main_container(self) -> Option<Container<'v>> {
+        self.containers().find(|container| super::pod::main(self.0)["name"] == container.name())
+    }
+
     /// The init containers come first.
     pub fn all_containers(self) -> impl Iterator<Item = Container<'v>> {
         items(&self.0["status"], "initContainerStatuses").map(Container).chain(self.containers())

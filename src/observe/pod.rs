@@ -80,7 +80,7 @@ pub(crate) fn is_ready_longer_than(pod: &Value, seconds: i64, now: i64) -> bool 
 
 /// True if the main container runs, as far as Kubernetes knows.
 pub fn is_running(pod: &Value) -> bool {
-    Pod(pod).containers().any(|container| main(pod)["name"] == container.name() && container.is_running())
+    Pod(pod).main_container().is_some_and(|container| container.is_running())
 }
 
 /// Returns the container with the component's own process.

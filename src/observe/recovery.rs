@@ -13,8 +13,8 @@ use super::{Fact, Observation, cause, pod};
 /// True if a broker runs, and is not known to have finished its start.
 pub fn is_possible(observation: &Observation, broker: &Value) -> bool {
     // On a lost Kubernetes node, only the pod turns not Ready.
-    let has_passed_probe = Pod(broker).reports_ready()
-        || Pod(broker).containers().any(|one| pod::main(broker)["name"] == one.name() && one.is_ready());
+    let has_passed_probe =
+        Pod(broker).reports_ready() || Pod(broker).main_container().is_some_and(|one| one.is_ready());
     let is_starting = |state| state == RECOVERY || state < RUNNING && !has_passed_probe;
     pod::component(broker) == "kafka"
         && pod::is_running(broker)

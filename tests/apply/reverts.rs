@@ -1,9 +1,11 @@
 //! The runner with `alwaysRoll`: it rolls every commit, and gives way to a revert.
 
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::lab::start_pod;
-use super::syncing::{Site, TOOLS, is_runner};
+use super::syncing::{IMAGE, Site, TOOLS, acceptance, is_runner};
+use crate::support::binary::project;
 use crate::support::memory::truth::Truth;
 use crate::support::memory::{End, text};
 use crate::support::platform::merged;
@@ -108,22 +110,69 @@ fn it_rolls_out_the_files_of_another_cpgen_but_undoes_no_overlay() {
     let overlay = json!({ "spec": { "nodeSelector": { "zone": "a" } } });
     let mut site = site("flux");
     let start = site.world.clone();
-    for (template, code, words) in [
-        (&files, 0, "4 of 4 updated"),
-        (&overlay, 0, "no stages"),
-        (&merged(&files, &overlay), 1, "risk[unexpected-state]"),
+    let spec = json!({ "spec": { "terminationGracePeriodSeconds": 301 } });
+    for (template, file, code, words) in [
+        (&files, "start.sh", 0, "4 of 4 updated"),
+        (&files, "server.properties", 1, "risk[unexpected-state]"),
+        (&merged(&files, &overlay), "start.sh", 1, "risk[unexpected-state]"),
+        (&spec, "start.sh", 1, "risk[unexpected-state]"),
+        // Flux keeps this field, and so does the runner.
+        (&overlay, "start.sh", 0, "no stages"),
     ] {
         site.world = start.clone();
         let earlier = |object: &Value| match (text(object, "/kind"), text(object, "/metadata/name")) {
             ("StatefulSet", "orders-kafka") => Some(merged(object, &json!({ "spec": { "template": template } }))),
-            ("ConfigMap", "orders-kafka-config") => Some(merged(object, &json!({ "data": { "start.sh": "earlier" } }))),
+            ("ConfigMap", "orders-kafka-config") => Some(merged(
+                object,
+                &json!({ "data": { file: format!("{}earlier=1\n", text(&object["data"][file], "")) } }),
+            )),
             _ => None,
         };
         site.apply(&Vec::from_iter(site.lab.manifests("base").iter().filter_map(earlier)));
         site.world.settle();
         let line = site.start("base");
-        site.lab.ends(&mut site.world, &line, code, &[words]);
+        let said = site.lab.ends(&mut site.world, &line, code, &[words]).said;
+        if *template == spec {
+            site.amend("accepted", "base", &acceptance(&said));
+            site.syncs("accepted", &["4 of 4 updated"]);
+        }
     }
+}
+
+#[test]
+fn each_broker_stops_once_although_runners_are_killed_and_overtaken() {
+    for tool in TOOLS {
+        let mut site = site(tool);
+        site.amend("restart", "base", &with_fault("none"));
+        site.amend("later", "restart", &json!({ "topics": { "refunds": {} } }));
+        let older = site.start("restart");
+        site.interrupt("restart", "1 of 4 updated");
+        site.start("later");
+        assert_eq!(site.lab.ends(&mut site.world, &older, 1, &["another commit"]).writes, 0);
+        let kills = (1..).take_while(|round| site.run("later", End::AfterWrites(4 * round)).code.is_none()).count();
+        site.syncs("later", &[]);
+        let truth = site.world.truth();
+        assert!(kills > 1 && truth.harms.is_empty() && truth.stopped.len() == 4, "{kills}: {:?}", truth.stopped);
+    }
+}
+
+#[test]
+fn one_commit_gives_a_platform_of_0_5_this_version_and_both_keys() {
+    let read = |folder: &str| {
+        std::fs::read_to_string(project(&format!("tests/releases/a1f136af/{folder}/gitops.yaml"))).unwrap()
+    };
+    let mut site = Site::empty("argocd");
+    site.apply(&Vec::from_iter(
+        serde_yaml::Deserializer::from_str(&read("manifests")).map(|one| Value::deserialize(one).unwrap()),
+    ));
+    site.world.settle();
+    site.lab.folder.write("released.yaml", serde_yaml::from_str::<Value>(&read("values")).unwrap().to_string());
+    let keys = json!({ "gitops": { "runner": { "alwaysRoll": true, "image": IMAGE } }, "kafka": { "rollGate": { "closeBudget": true } } });
+    site.amend("keys", "released", &keys);
+    // This version renders more than its programs differently.
+    let line = site.stops("keys", &["risk[unexpected-state]"]);
+    site.amend("accepted", "keys", &acceptance(&line));
+    site.syncs("accepted", &["3 of 3 updated"]);
 }
 
 #[test]

@@ -154,6 +154,16 @@ fn it_takes_two_rounds_to_close_and_two_to_open() {
 }
 
 #[test]
+fn a_revert_of_the_key_opens_a_closed_budget() {
+    let pod = prepared(BROKER, 2, &["c.."; 5]);
+    let revert = "sleep() { round=$((round + 1)); [ ! -e tmp/closing ] || mv etc/live/budget reverted; ((round < 5)) || exit 1; }";
+    pod.0.write("etc/config/functions.sh", format!("{NETWORK}\n{revert}"));
+    let env = [("HOSTNAME", "p0"), ("CPGEN_JOLOKIA_PORT", "1"), ("CPGEN_CONFIG_CHECKSUM", "current")];
+    assert!(pod.bash(&["part/lag.sh"], &env).status().unwrap().success());
+    assert!(pod.0.has("reverted") && !pod.0.has("tmp/closing"));
+}
+
+#[test]
 fn each_of_thirty_healthy_brokers_asks_only_itself() {
     let platform = ".".repeat(30);
     let pod = prepared(BROKER, 2, &[&*platform; 2]);
@@ -178,13 +188,15 @@ fn the_probe_starts_one_watcher_and_fails_only_on_a_fresh_verdict() {
 
 #[test]
 fn the_hooks_of_brokers_that_are_behind_end_one_after_another_and_say_when() {
-    for (place, limit) in [("alone", 0), ("first", 60), ("second", 180)] {
+    for (place, leader, limit) in
+        [("alone", "a.h", 0), ("alone", "*", 180), ("first", "a.h", 60), ("second", "a.h", 180)]
+    {
         let pod = Pod::new();
         pod.0.write("etc/live/brokers", "a.h:1\n");
         pod.0.write("tmp/closing", format!("{} {place} why\n", u32::MAX));
         pod.0.write("left", "");
-        let network = "metric() { [[ $2 != *UnderRep* ]] || echo 4; }; sleep() { cat tmp/hold-left >>left; SECONDS=$((SECONDS + 30)); }";
-        with_network(&pod, network);
+        let clock = "sleep() { cat tmp/hold-left >>left; SECONDS=$((SECONDS + 30)); }";
+        with_network(&pod, &format!("metric() {{ [[ $1 != {leader} || $2 != *UnderRep* ]] || echo 4; }}; {clock}"));
         let seconds = waited(&pod, "kafka/stop.sh", &[("CPGEN_READY_PORT", "1"), ("CPGEN_HOLD_SECONDS", "180")]);
         let foretold = pod.0.read("left").lines().next().map_or(0, |left| left.parse::<u32>().unwrap());
         assert!(seconds.abs_diff(limit) < 30 && foretold.abs_diff(limit) < 30, "{place}: {seconds}, {foretold}");

@@ -15,7 +15,7 @@ use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
 use crate::change::subject::Erased;
 use crate::cluster::ObjectRef;
-use crate::manifest::{CHECKSUM_ANNOTATION, Object};
+use crate::manifest::Object;
 use crate::observe::live::{Workload, uid};
 use crate::observe::roll::hold::{self, Hold};
 use crate::observe::{Sight, pod, roll};
@@ -84,22 +84,12 @@ pub fn holds(situation: &Situation) -> BTreeMap<ObjectRef, Hold> {
     sets.filter_map(hold).collect()
 }
 
-/// Returns the checksum of the files with which the pods of a workload start.
-pub fn config_checksum(workload: &Value) -> &Value {
-    &workload["spec"]["template"]["metadata"]["annotations"][CHECKSUM_ANNOTATION]
-}
-
-/// True if Kubernetes must not roll out a commit by itself: the values say so, a roll is held, batches are on, or Kafka cannot spare a
-/// node now.
-pub fn needs_roller(commit: &Diff, wanted: &[Object], inputs: Inputs) -> bool {
-    let (Inputs { options, snapshot, .. }, restarted) = (inputs, BTreeSet::from_iter(restarted(commit)));
-    // This cpgen renders both sides of a commit, so its diff lacks what another cpgen or other templates have rendered differently.
-    let has_other_files = |set: &Value| {
-        snapshot.find(&ObjectRef::of(set)).is_some_and(|live| config_checksum(live) != config_checksum(set))
-    };
+/// True if Kubernetes must not roll the `restarted` workloads by itself: the values say so, a roll is held, batches are on, or Kafka
+/// cannot spare a node now.
+pub fn needs_roller(restarted: &BTreeSet<ObjectRef>, wanted: &[Object], inputs: Inputs) -> bool {
+    let Inputs { options, snapshot, .. } = inputs;
     let rolls = |set: &&Value| {
-        let restarts = restarted.contains(&ObjectRef::of(set)) || options.always_rolls && has_other_files(set);
-        is_node_set(set) && !Workload(set).updates_on_delete() && restarts
+        is_node_set(set) && !Workload(set).updates_on_delete() && restarted.contains(&ObjectRef::of(set))
     };
     // The loss of data is a risk of the commit, whoever applies it.
     let waivers = Waivers { hazard: &|hazard| !hazard.danger.is_at_start(), ..Waivers::NONE };

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::classify::Classifier;
 use super::course::{Chooser, Start, Way};
 use super::review::{Change, review};
-use super::rolling::{config_checksum, needs_roller};
+use super::rolling::{needs_roller, restarted};
 use super::{Checks, PodSet, downgrade, pvcs};
 use crate::apply::look::fields::is_scaled_by_hand;
 use crate::apply::look::inventory::{Inventory, Ownership, is_node_set, is_protected, label, values_of};
@@ -20,7 +20,7 @@ use crate::apply::{Error, LoadedPlan, Result, shortened};
 use crate::change::accept::Objection;
 use crate::change::risks::{MEASURED, RiskName};
 use crate::cluster::ObjectRef;
-use crate::manifest::{CHECKSUM_ANNOTATION, Object, component_label};
+use crate::manifest::{Object, component_label, config_checksum, take_programs};
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::owner;
 use crate::plan::format::Action;
@@ -50,7 +50,7 @@ pub enum CommitKind {
 impl Classifier<'_> {
     /// True if the runner may leave this commit to the GitOps tool. Otherwise cpgen applies it.
     pub fn may_leave_to_tool(&self, commit: &Commit) -> bool {
-        if !self.is_tool_in_charge() || needs_roller(&commit.diff, commit.objects, self.inputs) {
+        if !self.is_tool_in_charge() || needs_roller(&self.restarted_by(commit), commit.objects, self.inputs) {
             return false;
         }
         match commit.kind {
@@ -124,28 +124,33 @@ impl Classifier<'_> {
         }
     }
 
-    /// Returns the manifests in which an overlay would show.
+    /// Returns the workloads whose pods the tool would restart.
     ///
-    /// With `alwaysRoll`, the runner also rolls out another version of cpgen. That has other files, and other checksums of them, which
-    /// no overlay has.
-    fn apart_from_files(&self, manifests: &[Object]) -> Vec<Object> {
-        let live = |manifest: &Object| self.inputs.snapshot.find(&ObjectRef::of(&manifest.value));
-        let other_checksum = |manifest: &Object| {
-            live(manifest).map(config_checksum).filter(|checksum| *checksum != config_checksum(&manifest.value))
-        };
-        let mut manifests = manifests.to_vec();
-        let is_rendered_otherwise =
-            |manifest: &Object| is_node_set(&manifest.value) && other_checksum(manifest).is_some();
-        if self.inputs.options.always_rolls && manifests.iter().any(is_rendered_otherwise) {
-            manifests.retain(|manifest| manifest.kind() != "ConfigMap" && live(manifest).is_some());
-            for manifest in &mut manifests {
-                if let Some(checksum) = other_checksum(manifest) {
-                    manifest.value["spec"]["template"]["metadata"]["annotations"][CHECKSUM_ANNOTATION] =
-                        checksum.clone();
-                }
-            }
+    /// This cpgen renders both sides of a commit, so its diff lacks what another cpgen or other templates have rendered differently.
+    /// The live objects show that, but overlays too, so they count only with `alwaysRoll`.
+    fn restarted_by(&self, commit: &Commit) -> BTreeSet<ObjectRef> {
+        let mut workloads = BTreeSet::from_iter(restarted(&commit.diff));
+        if self.inputs.options.always_rolls {
+            let live_diff =
+                self.inventory(commit.objects).changes(commit.objects, commit.objects, &ObjectRef::is_workload);
+            workloads.extend(restarted(&live_diff));
         }
-        manifests
+        workloads
+    }
+
+    /// Returns the running manifests as another version of cpgen has applied them, if `alwaysRoll` has to roll out this version.
+    fn with_live_programs(&self, manifests: &[Object]) -> Option<Vec<Object>> {
+        let live = |manifest: &Value| self.inputs.snapshot.find(&ObjectRef::of(manifest));
+        let has_other_files =
+            |manifest: &Value| live(manifest).is_some_and(|live| config_checksum(live) != config_checksum(manifest));
+        let as_applied = |manifest: &Object| {
+            let mut applied = manifest.clone();
+            take_programs(&mut applied.value, live(&manifest.value)?);
+            Some(applied)
+        };
+        let is_upgrade = self.inputs.options.always_rolls
+            && values_of(manifests).filter(|set| is_node_set(set)).any(has_other_files);
+        is_upgrade.then(|| manifests.iter().filter_map(as_applied).collect())
     }
 
     /// The stages would remove what an overlay has added, and the tool would restart the pods again to bring it back.
@@ -160,7 +165,8 @@ impl Classifier<'_> {
             let differing = differing(objects);
             Vec::from_iter(values_of(objects).map(ObjectRef::of).filter(|name| !differing.contains(name)))
         };
-        let mut differences = differing(&self.apart_from_files(running.objects()));
+        let mut differences =
+            differing(self.with_live_programs(running.objects()).as_deref().unwrap_or(running.objects()));
         // A sync that has failed half-way is no overlay.
         if let Some((sets, synced)) = &running.unsynced {
             let explained: BTreeSet<ObjectRef> =

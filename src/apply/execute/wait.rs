@@ -32,7 +32,7 @@ pub const RAREST: Duration = Duration::from_secs(120);
 /// The longest time between two reads of a Job's log.
 pub const FOLLOW: Duration = Duration::from_secs(30);
 /// After this many restarts of a container, the user hears how to go back.
-const CRASHES: u64 = 3;
+const RESTARTS_BEFORE_ADVICE: u64 = 3;
 /// From so many Jobs on, a wait estimates when all are complete.
 const MANY_JOBS: u64 = 5;
 
@@ -405,5 +405,6 @@ fn is_of_plan(object: &Value) -> bool {
 }
 
 fn has_crashed(pod: &Value) -> bool {
-    !Pod(pod).reports_ready() && Pod(pod).all_containers().any(|container| container.restarts() >= CRASHES)
+    !Pod(pod).reports_ready()
+        && Pod(pod).all_containers().any(|container| container.restarts() >= RESTARTS_BEFORE_ADVICE)
 }

@@ -11,7 +11,7 @@ use super::fields::{self, LAST_APPLIED, Manifests, is_applied_on_server};
 use crate::cluster::{ApplyMode, ObjectRef};
 pub(crate) use crate::manifest::is_workload;
 use crate::manifest::json::text;
-use crate::manifest::{CHECKSUM_ANNOTATION, Object, drop_marks, is_carried_values, is_kept, is_runner, runs_on_change};
+use crate::manifest::{Object, config_checksum, drop_marks, is_carried_values, is_kept, is_runner, runs_on_change};
 use crate::model::resolved::{PLATFORM_LABEL, STAGE_LABEL};
 use crate::observe::autoscaling::is_autoscaled;
 use crate::observe::live::Workload;
@@ -181,10 +181,12 @@ impl<'o> Inventory<'o> {
             is_known && (self.knows_previous || !has_entries)
         };
         // Another version of cpgen renders other scripts, and so another checksum.
-        let checksum =
-            |object: &Value| object["spec"]["template"]["metadata"]["annotations"][CHECKSUM_ANNOTATION].clone();
         let named = values_of(previous).filter(is_certain).map(|object| (ObjectRef::of(object), object));
-        named.filter(|(name, object)| self.get(name).is_some_and(|live| checksum(live) == checksum(object))).collect()
+        named
+            .filter(|(name, object)| {
+                self.get(name).is_some_and(|live| config_checksum(live) == config_checksum(object))
+            })
+            .collect()
     }
 
     /// Returns a manifest without the replicas that an autoscaler manages.

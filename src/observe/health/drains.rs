@@ -28,6 +28,9 @@ pub fn judge(observation: &Observation, platform: &Platform, findings: &mut Find
         let sets = Vec::from_iter(observation.workloads().filter(is_covered).map(pod::name));
         let nodes = (0..platform.nodes.len()).filter(|node| sets.contains(&platform.nodes[*node].workload.as_str()));
         let (ready, unready): (Vec<usize>, Vec<usize>) = nodes.partition(|node| platform.nodes[*node].is_up());
+        if unready.is_empty() && findings.problems.is_empty() {
+            continue;
+        }
         let (name, reason) = (pod::name(budget), ready.iter().find_map(|node| need(*node, platform)));
         let is_closed = budget["status"]["disruptionsAllowed"] == 0;
         let warning = match reason {

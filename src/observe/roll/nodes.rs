@@ -155,7 +155,7 @@ fn node(observation: &Observation, Seat { pod, workload, is_settled }: &Seat) ->
 }
 
 fn has_opened_port(pod: &Value) -> bool {
-    Pod(pod).containers().any(|one| pod::main(pod)["name"] == one.name() && one.has_passed_startup_probe())
+    Pod(pod).main_container().is_some_and(|one| one.has_passed_startup_probe())
 }
 
 fn pulse(observation: &Observation, pod: &Value) -> Pulse {

@@ -21,11 +21,14 @@ pub fn is_on(context: &Context) -> bool {
 
 /// Adds the scripts, and the pods that share the budget of a component. Clients reach its brokers at `port`.
 pub fn add_files(context: &Context, component: &'static Component, port: u32, live: &mut Files) {
+    if !is_on(context) {
+        return;
+    }
     let lines = |pool: &Pool| {
         Vec::from_iter(pool.nodes.iter().map(|node| format!("{}:{port} {}\n", node.host, pool.roles.property())))
     };
     let pods = Vec::from_iter(context.facts.cluster.pools_of(component).flat_map(lines));
-    if is_on(context) && pods.len() > 1 {
+    if pods.len() > 1 {
         live.file("budget.sh", "part/budget.sh").file("lag.sh", "part/lag.sh").text("budget", pods.concat());
     }
 }
