@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=values.schema.json
 # The enterprise edition for production, with Control Center, on three nodes or more. Only pods in the cluster can
 # connect. Put your license into a Secret, or remove `license` for a trial of 30 days.
+# This edition has never run with cpgen, so try it on a test cluster first.
 name: orders
 namespace: streaming
 

@@ -12,12 +12,14 @@ defaults:
 kraft:
   replicas: 1
   quorum: dynamic
-  resources: { requests: { cpu: 80m }, limits: { memory: 512Mi } }
+  resources: { requests: { cpu: 120m }, limits: { memory: 768Mi } }
+  heap: 256Mi
   storage: { metadata: { size: 1Gi } }
 
 kafka:
   replicas: 1
-  resources: { requests: { cpu: 160m }, limits: { memory: 1Gi } }
+  resources: { requests: { cpu: 240m }, limits: { memory: 1536Mi } }
+  heap: 512Mi
   storage: { disk0: { size: 2Gi } }
   minReadySeconds: 0
 
@@ -26,18 +28,22 @@ kafka:
 schemaRegistry:
   enabled: false
   replicas: 1
-  resources: { requests: { cpu: 80m }, limits: { memory: 512Mi } }
+  resources: { requests: { cpu: 120m }, limits: { memory: 768Mi } }
+  heap: 256Mi
 
 connect:
   enabled: false
   replicas: 1
-  resources: { requests: { cpu: 160m }, limits: { memory: 1Gi } }
+  resources: { requests: { cpu: 240m }, limits: { memory: 1536Mi } }
+  heap: 512Mi
 
 restProxy:
   enabled: false
-  resources: { requests: { cpu: 80m }, limits: { memory: 512Mi } }
+  resources: { requests: { cpu: 120m }, limits: { memory: 768Mi } }
+  heap: 256Mi
 
 ksql:
   enabled: false
-  resources: { requests: { cpu: 160m }, limits: { memory: 1Gi } }
+  resources: { requests: { cpu: 240m }, limits: { memory: 1536Mi } }
+  heap: 512Mi
   storage: { state: { size: 1Gi } }

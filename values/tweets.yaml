@@ -12,18 +12,21 @@ defaults:
 
 kraft:
   replicas: 1
-  resources: { requests: { cpu: 80m }, limits: { memory: 512Mi } }
+  resources: { requests: { cpu: 120m }, limits: { memory: 768Mi } }
+  heap: 256Mi
   storage: { metadata: { size: 1Gi } }
 
 kafka:
   replicas: 1
-  resources: { requests: { cpu: 160m }, limits: { memory: 1Gi } }
+  resources: { requests: { cpu: 240m }, limits: { memory: 1536Mi } }
+  heap: 512Mi
   storage: { disk0: { size: 2Gi } }
   minReadySeconds: 0
 
 connect:
   replicas: 1
-  resources: { requests: { cpu: 160m }, limits: { memory: 1Gi } }
+  resources: { requests: { cpu: 240m }, limits: { memory: 1536Mi } }
+  heap: 512Mi
   config:
     key.converter: org.apache.kafka.connect.storage.StringConverter
     value.converter: org.apache.kafka.connect.storage.StringConverter
@@ -68,7 +71,8 @@ connectors:
 
 ksql:
   mode: headless
-  resources: { requests: { cpu: 160m }, limits: { memory: 1Gi } }
+  resources: { requests: { cpu: 240m }, limits: { memory: 1536Mi } }
+  heap: 512Mi
   storage: { state: { size: 1Gi } }
   config:
     ksql.streams.auto.offset.reset: earliest # tweets that come before the query runs count too

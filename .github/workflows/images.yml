@@ -11,8 +11,8 @@ jobs:
   kind:
     strategy:
       fail-fast: false
-      # The releases of 7.9 and of the newest line in src/model/part/lines.rs.
-      matrix: { version: [7.9.11, 8.4.1] }
+      # 7.9, the default version, that of `cpgen init`, and the newest line in src/model/part/lines.rs.
+      matrix: { version: [7.9.11, 8.3.0, 8.3.2, 8.4.1] }
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     env: { VERSION: "${{ matrix.version }}" }

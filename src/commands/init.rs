@@ -44,6 +44,9 @@ pub fn run(args: &Init, output: &mut Output) -> Result<(), Failure> {
     let (shown, schema) = (visible(args.output.display()), visible(schema.display()));
     let flag = if args.output == Path::new(input::USUAL_FILE) { String::new() } else { format!(" -f {shown}") };
     output.messages = format!("wrote {shown} and {schema}; render it with: cpgen render{flag}\n");
+    if matches!(args.preset, Preset::Enterprise | Preset::Kraft) {
+        output.messages += "note: the enterprise edition has never run with cpgen, so try it on a test cluster first\n";
+    }
     Ok(())
 }
 

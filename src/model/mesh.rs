@@ -39,6 +39,9 @@ pub fn join(context: &Context, instances: &mut [Instance]) {
     for instance in instances {
         annotate(Some(mesh), &mut instance.pod_annotations);
         let ports: Vec<NamedPort> = instance.ports.iter().filter(|port| port.name != METRICS).cloned().collect();
+        if mesh != Mesh::IstioAmbient {
+            probe_from_inside(instance);
+        }
         match mesh {
             Mesh::Istio => declare_ports(instance, &ports),
             Mesh::IstioAmbient => {
@@ -53,6 +56,19 @@ pub fn join(context: &Context, instances: &mut [Instance]) {
                     instance.pod_annotations.entry("config.linkerd.io/opaque-ports".to_owned()).or_insert(numbers);
                 }
             }
+        }
+    }
+}
+
+/// Replaces TCP probes, because a sidecar accepts every connection to its pod. It does not see those from inside.
+fn probe_from_inside(instance: &mut Instance) {
+    for probe in [&mut instance.startup_probe, &mut instance.readiness_probe, &mut instance.liveness_probe] {
+        let socket = &probe["tcpSocket"];
+        let named = instance.ports.iter().find(|port| socket["port"] == port.name).map(|port| port.port.into());
+        if let Some(port) = socket["port"].as_u64().or(named).filter(|_| socket["host"].is_null()) {
+            // A user's listener may have only the address of the pod.
+            let script = format!(": <>/dev/tcp/127.0.0.1/{port} || : <>/dev/tcp/$HOSTNAME/{port}");
+            json_patch::merge(probe, &json!({ "tcpSocket": null, "exec": { "command": ["bash", "-c", script] } }));
         }
     }
 }

@@ -34,7 +34,11 @@ pub fn facts(values: &Values, metadata: Metadata) -> Facts {
         identities: if own.enabled { identities(values) } else { Vec::new() },
         ensemble: metadata.has_zookeeper().then(|| ensemble(values)).flatten(),
         controllers: metadata.has_controllers().then(|| controllers(values, &cluster)).flatten(),
-        peers: if metadata.is_copied() { kafka::of_peers(own) } else { Peers::default() },
+        peers: match metadata.is_copied() {
+            true => kafka::of_peers(own),
+            false if values.is_self_balancing() => kafka::of_balancer(own),
+            false => Peers::default(),
+        },
         schema_registry: if values.schema_registry.enabled {
             let own = &values.schema_registry;
             let security = HttpSecurity::new(&own.tls, &own.authentication);

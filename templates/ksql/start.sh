@@ -9,8 +9,14 @@ configure ksql-server.properties
 for file in /etc/cpgen/connect-login/*/*/*; do
   [ -f "$file" ] || continue
   login=$(<"$file") # name:password
-  (umask 077 && printf 'username=%s\npassword=%s\n' "$(escaped "${login%%:*}")" "$(escaped "${login#*:}")" \
-    >/tmp/connect-login.properties)
+  is_utf8 "$login" || { echo "the login for Connect must be UTF-8 text" >&2 && exit 1; }
+  (
+    end_on_failure
+    umask 077
+    name=$(escaped "${login%%:*}")
+    password=$(escaped "${login#*:}")
+    printf 'username=%s\npassword=%s\n' "$name" "$password" >/tmp/connect-login.properties
+  )
 done
 await_brokers
 mkdir -p /var/lib/kafka-streams/state

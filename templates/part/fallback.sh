@@ -5,7 +5,8 @@
 # configure_or_fall_back PEERS NAME [FILE...]: runs configure, with the last good properties if these have failed. PEERS lists the
 # servers that this one must not be down with.
 configure_or_fall_back() {
-  if falls_back "$1" "$config/$2" "${@:3}"; then
+  prepare_fallback "$1" "$config/$2" "${@:3}"
+  if [ -d /tmp/fallback ]; then
     echo "this server has failed to start while another one is down: it starts with the properties that it was last Ready with"
     config=/tmp/fallback configure "$2"
   else
@@ -13,9 +14,9 @@ configure_or_fall_back() {
   fi
 }
 
-# falls_back PEERS FILE...: whether the last good properties should replace those in FILEs. If so, they are in /tmp/fallback.
+# prepare_fallback PEERS FILE...: copies the last good properties to /tmp/fallback if they should replace those in FILEs.
 # /tmp/static.properties has no Secrets, and /tmp/last-good points to its place on the first disk.
-falls_back() {
+prepare_fallback() {
   local peers=$1 static=/tmp/static.properties good=/tmp/last-good line has_failed=
   shift
   [[ ! -e $static || -e /tmp/was-ready ]] || has_failed=1
@@ -26,8 +27,8 @@ falls_back() {
     line=${line#*=}
     ln -sfn "${line%%,*}/cpgen-last-good-v1.properties" $good
   done <$static
-  [[ -n $has_failed && -s $good && $(<$good) != "$(<$static)" ]] || return 1
-  [ "$(identity <$good)" = "$(identity <$static)" ] && is_later_peer_down "$peers" || return 1
+  [[ -n $has_failed && -s $good && $(<$good) != "$(<$static)" ]] || return 0
+  [ "$(identity <$good)" = "$(identity <$static)" ] && is_later_peer_down "$peers" || return 0
   mkdir /tmp/fallback
   cp $good "/tmp/fallback/${1##*/}"
   [ ! -f "$config/pod.properties" ] || cp "$config/pod.properties" /tmp/fallback

@@ -1,9 +1,18 @@
 # What the start scripts of all components share. It needs bash and coreutils, no more: newer images carry neither curl
 # nor nc nor python.
+#
+# A failed command must end the start. Bash ignores failures in a condition, before `&&`, in <(...), and in a $(...) that is an
+# argument. So only builtins and questions to other servers stand there.
 
 config=/etc/cpgen/config
 live=/etc/cpgen/live
 ordinal=${HOSTNAME##*-}
+
+# end_on_failure: extends `set -e` to pipelines and $(...). Call it in a subshell, because users' start scripts do not expect it.
+end_on_failure() {
+  set -eo pipefail
+  shopt -s inherit_errexit
+}
 
 # numbers NAME...: ends the script unless these variables hold digits. In $((...)) bash would run commands from them.
 numbers() {
@@ -20,7 +29,7 @@ numbers() {
 keep_config() {
   local kept=/tmp/config file text
   [ "$config" != "$kept" ] || return 0
-  if [ "$(cat "$config/checksum" 2>/dev/null)" != "$CPGEN_CONFIG_CHECKSUM" ]; then
+  if [[ ! -f $config/checksum || $(<"$config/checksum") != "$CPGEN_CONFIG_CHECKSUM" ]]; then
     [ -d "$kept" ] || return 0
     echo "the ConfigMap has changed: this pod starts with its own configuration in $kept"
     exec bash "$kept/start.sh" "$@"
@@ -36,6 +45,8 @@ keep_config() {
 }
 
 [[ $0 != */start.sh || -z ${CPGEN_CONFIG_CHECKSUM:-} ]] || keep_config "$@"
+# Without these commands, every other server would seem to be down.
+[[ $0 != */start.sh ]] || timeout 60 bash -c 'cat /dev/null'
 
 # The id of this Kafka node.
 if [ -n "${CPGEN_FIRST_ID:-}" ]; then
@@ -104,12 +115,16 @@ pod_properties() {
 # and each byte holds up to six bits of a code. Bash would need seconds for a loop over all characters.
 replace() {
   [[ $text == *[$1]* ]] || return 0
+  local first_bytes replacements
+  first_bytes=$(tr -cd "$1" <<<"$text" | fold -b -w 1)
   # Lines that end where these characters begin start with their other bytes. The first line gets blanks in that place.
+  replacements=$(
+    tr "$1" '\n' <<<"$text" | tail -n +2 | cut -b "$2-" --complement | paste -d '\0' <(printf '%s\n' "$first_bytes") - |
+      tr '\200-\277\300-\337\340-\357\360-\364' 'A-Za-z0-9+/A-Za-fA-PA-E' | "${@:3}"
+  )
   text=$(
-    paste -d '\0' <(tr -cd "$1" <<<"$text" | fold -b -w 1) \
-      <(tr "$1" '\n' <<<"$text" | tail -n +2 | cut -b "$2-" --complement) |
-      tr '\200-\277\300-\337\340-\357\360-\364' 'A-Za-z0-9+/A-Za-fA-PA-E' | "${@:3}" |
-      paste -d '\0' <(printf '%*s%s' $(($2 - 1)) '' "$text" | tr "$1" '\n' | cut -b "$2-") - | tr -d '\n'
+    printf '%*s%s' $(($2 - 1)) '' "$text" | tr "$1" '\n' | cut -b "$2-" |
+      paste -d '\0' - <(printf '%s\n' "$replacements") | tr -d '\n'
   )
 }
 
@@ -123,20 +138,27 @@ code_unit() {
 # surrogates: prints \uXXXX\uXXXX for each character above U+FFFF. The bits of its code are ppppphhhhhhllllllllll. Java
 # wants 110110wwwwhhhhhh 110111llllllllll, where w is p - 1.
 surrogates() {
-  local digits # AAA, 0ppppp, hhhhhh, llllll, llll00, A
+  local planes digits # AAA, 0ppppp, hhhhhh, llllll, llll00, A
   digits=$(paste -d AAA=AA== /dev/null{,,,} - /dev/null{,,,} | base64 -d | base64 -w 8)
-  paste -d 'AN\0AAA=' /dev/null{,} <(cut -b 4 <<<"$digits" | tr B-Q g-v) \
-    <(cut -b 5,6- --output-delimiter 3 <<<"$digits") /dev/null{,,,} | base64 -d |
+  planes=$(cut -b 4 <<<"$digits" | tr B-Q g-v)
+  cut -b 5,6- --output-delimiter 3 <<<"$digits" |
+    paste -d 'AN\0AAA=' /dev/null{,} <(echo "$planes") - /dev/null{,,,} | base64 -d |
     od -An -v -w8 -tx8 --endian=big | cut -b 1,4-7,8-11 --output-delimiter '\u' | tr -d ' '
+}
+
+# is_utf8 TEXT
+is_utf8() {
+  local LC_ALL=C.UTF-8 beyond=$'\355[\240-\277]|\364[\220-\277]|[\365-\377]' # not UTF-8 either, though . matches it
+  [[ $1 =~ ^.*$ ]] || return
+  LC_ALL=C
+  [[ ! $1 =~ $beyond ]]
 }
 
 # escaped TEXT: prints TEXT as the value of a property, or fails if it is not UTF-8.
 escaped() {
-  local -x LC_ALL=C.UTF-8
-  local text beyond=$'\355[\240-\277]|\364[\220-\277]|[\365-\377]' # not UTF-8 either, though . matches it
-  [[ $1 =~ ^.*$ ]] || return
-  LC_ALL=C
-  [[ ! $1 =~ $beyond ]] || return
+  is_utf8 "$1" || return
+  local -x LC_ALL=C
+  local text
   [[ $1 != [$' \t\f']* ]] || printf '\\'
   text=$(printf %s "$1" | tr '\n\r' '\376\377')
   replace $'\\\\\376\377' 1 paste -d '\\' /dev/null -
@@ -151,7 +173,7 @@ trust_store() {
   local all=(/etc/cpgen/secrets/*/*/"${1##*/}") one
   ((${#all[@]} > 1)) || { echo "$1" && return; }
   mkdir -p /tmp/trust
-  for one in "${all[@]}"; do cat "$one" && echo; done >"/tmp/trust/${1##*/}"
+  for one in "${all[@]}"; do cat "$one"; echo; done >"/tmp/trust/${1##*/}"
   echo "/tmp/trust/${1##*/}"
 }
 
@@ -171,7 +193,8 @@ pkcs8() {
   key=$(base64 -di <<<"${BASH_REMATCH[2]}" | od -An -v -tx1 | tr -d '\n')
   [[ ${BASH_REMATCH[1]} == RSA || ! $key =~ $curve ]] || algorithm=" 06 07 2a 86 48 ce 3d 02 01${BASH_REMATCH[1]}"
   key=$(der 30 " 02 01 00$(der 30 "$algorithm")$(der 04 "$key")")
-  printf '%s\n' '-----BEGIN PRIVATE KEY-----' "$(printf %b "${key// /\\x}" | base64 -w 64)" '-----END PRIVATE KEY-----'
+  key=$(printf %b "${key// /\\x}" | base64 -w 64)
+  printf '%s\n' '-----BEGIN PRIVATE KEY-----' "$key" '-----END PRIVATE KEY-----'
 }
 
 # jaas_text TEXT: prints TEXT as it must stand between the quotes of a JAAS option. A config provider would replace ${...}.
@@ -210,12 +233,13 @@ secret_properties() {
     else
       printf '%s=' "${file##*/}"
     fi
-    if ! escaped "$text"; then
+    if ! is_utf8 "$text"; then
       file=${file#/etc/cpgen/secrets/}
       key=${file#*/}
       echo "key ${key%/*} of Secret ${file%%/*} must be UTF-8 text without NUL bytes to become ${file##*/}" >&2
       exit 1
     fi
+    escaped "$text"
     printf '\n'
   done
 }
@@ -226,6 +250,7 @@ configure() {
   local name=$1
   shift
   (
+    end_on_failure
     umask 077
     {
       cat "$config/$name" "$@"
@@ -243,13 +268,13 @@ agent() {
   [[ $1 != */* ]] || set -- agent "$@" # start scripts of users may give no name
   local name=$1 pattern file
   shift
-  rm -f "/tmp/without-$name"
+  [ ! -e "/tmp/without-$name" ] || rm "/tmp/without-$name"
   for pattern; do
     for file in $pattern; do
       [ -f "$file" ] && echo "$file" && return
     done
   done
-  touch "/tmp/without-$name"
+  : >"/tmp/without-$name"
   echo "WARNING: starting without $name: this image has none of $*" >&2
   return 1
 }

@@ -8,7 +8,7 @@ configure_or_fall_back "$live/members" zookeeper.properties
 numbers ordinal
 while IFS='=' read -r key value; do
   case $key in
-    dataDir) mkdir -p "$value" && echo $((ordinal + 1)) >"$value/myid" ;;
+    dataDir) mkdir -p "$value"; echo $((ordinal + 1)) >"$value/myid" ;;
     dataLogDir) mkdir -p "$value" ;;
   esac
 done </tmp/zookeeper.properties

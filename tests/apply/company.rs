@@ -144,6 +144,23 @@ fn a_policy_counts_only_if_it_minds_the_pod_and_not_its_sender() {
 }
 
 #[test]
+fn on_openshift_a_trial_counts_only_with_an_scc_that_the_service_account_is_known_to_have() {
+    let lab = Lab::new(&[("old", memory("2Gi")), ("new", memory("3Gi"))]);
+    let mut start = lab.installed("old");
+    start.edit("pod/orders-kafka-0", |pod| {
+        pod["metadata"]["annotations"]["openshift.io/scc"] = "nonroot-v2".into();
+        pod["spec"]["serviceAccountName"] = "orders-kafka".into();
+    });
+    start.admission.injects_sidecar = false;
+    for (scc, is_checked) in [("restricted-v2", true), ("nonroot-v2", true), ("privileged", false)] {
+        let mut world = start.clone();
+        world.admission.scc = Some(scc);
+        let said = lab.ends(&mut world, "-f new.yaml", 0, &[]).said;
+        assert_eq!(!said.contains("not checked: whether new pods are admitted"), is_checked, "{said}");
+    }
+}
+
+#[test]
 fn a_job_with_a_sidecar_ends_with_its_own_container() {
     let lab = Lab::new(&[("old", json!({ "topics": { "a": {} } }))]);
     let has_job_pod = |world: &World| world.of_kind("Pod").any(|pod| pod["spec"]["restartPolicy"] == "Never");

@@ -116,8 +116,7 @@ fn it_rolls_out_the_files_of_another_cpgen_but_undoes_no_overlay() {
         (&files, "server.properties", 1, "risk[unexpected-state]"),
         (&merged(&files, &overlay), "start.sh", 1, "risk[unexpected-state]"),
         (&spec, "start.sh", 1, "risk[unexpected-state]"),
-        // Flux keeps this field, and so does the runner.
-        (&overlay, "start.sh", 0, "no stages"),
+        (&overlay, "start.sh", 1, "risk[unexpected-state]"),
     ] {
         site.world = start.clone();
         let earlier = |object: &Value| match (text(object, "/kind"), text(object, "/metadata/name")) {
@@ -159,13 +158,16 @@ fn each_broker_stops_once_although_runners_are_killed_and_overtaken() {
 #[test]
 fn one_commit_gives_a_platform_of_0_5_this_version_and_both_keys() {
     let read = |folder: &str| {
-        std::fs::read_to_string(project(&format!("tests/releases/a1f136af/{folder}/gitops.yaml"))).unwrap()
+        std::fs::read_to_string(project(&format!("tests/releases/a1f136af/{folder}/gitops.yaml")))
+            .unwrap()
+            .replace("released", "streaming")
     };
     let mut site = Site::empty("argocd");
     site.apply(&Vec::from_iter(
         serde_yaml::Deserializer::from_str(&read("manifests")).map(|one| Value::deserialize(one).unwrap()),
     ));
     site.world.settle();
+    site.world.forbidden = &["secret"];
     site.lab.folder.write("released.yaml", serde_yaml::from_str::<Value>(&read("values")).unwrap().to_string());
     let keys = json!({ "gitops": { "runner": { "alwaysRoll": true, "image": IMAGE } }, "kafka": { "rollGate": { "closeBudget": true } } });
     site.amend("keys", "released", &keys);

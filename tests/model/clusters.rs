@@ -117,6 +117,27 @@ fn linkerd_lets_jobs_end_and_does_not_inspect_kafka() {
 }
 
 #[test]
+fn behind_a_sidecar_no_probe_trusts_a_connection_from_outside() {
+    let server = std::net::TcpListener::bind("127.0.0.2:0").unwrap();
+    let probes = json!({ "liveness": { "handler": { "tcpSocket": { "port": server.local_addr().unwrap().port() } } } });
+    for mesh in ["linkerd", "istio"] {
+        let values = json!({ "kubernetes": { "mesh": mesh }, "security": { "mode": "strict" }, "connect": { "probes": probes } });
+        let objects = Objects::of(&everything(values));
+        assert!(templates(&objects).all(|pod| !pod.to_string().contains("tcpSocket")), "{mesh}");
+        let script =
+            |probe: &str| objects.pod("cp-connect")["containers"][0][probe]["exec"]["command"][2].as_str().unwrap();
+        assert!(script("readinessProbe").contains("/127.0.0.1/8083 "));
+        for (pod_address, is_alive) in [("127.0.0.2", true), ("127.0.0.3", false)] {
+            let run = std::process::Command::new("bash")
+                .args(["-c", script("livenessProbe")])
+                .env("HOSTNAME", pod_address)
+                .output();
+            assert_eq!(run.unwrap().status.success(), is_alive);
+        }
+    }
+}
+
+#[test]
 fn istio_knows_each_port_between_pods_and_lets_jobs_end() {
     let tls = json!({ "secret": "s", "password": { "secret": "s", "key": "k" } });
     let objects = Objects::of(&everything(json!({ "kubernetes": { "mesh": "istio" }, "connect": { "tls": tls } })));

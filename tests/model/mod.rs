@@ -4,6 +4,7 @@ mod bindings;
 mod browsers;
 mod clusters;
 mod connectors;
+mod enterprise;
 mod inner_clients;
 mod mirrors;
 mod monitoring;

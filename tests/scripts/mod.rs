@@ -4,8 +4,10 @@
 mod budget;
 mod disks;
 mod empty_controller;
+mod failures;
 mod gates;
 mod logins;
+mod plugins;
 mod receiver;
 mod removal;
 mod shared;

@@ -93,15 +93,15 @@ fn probes_and_hooks_call_no_shared_function_that_the_loader_lacks() {
 }
 
 /// A pod of a rendered workload, with servers that print how they were started.
-struct Running<'a> {
-    pod: Pod,
+pub struct Running<'a> {
+    pub pod: Pod,
     template: &'a Value,
     /// The port of all its peers, which answer like a ZooKeeper server in a quorum.
     port: String,
 }
 
 impl<'a> Running<'a> {
-    fn new(workload: &'a Value) -> Running<'a> {
+    pub fn new(workload: &'a Value) -> Running<'a> {
         let pod = Pod(Folder::with(&[("tmp/empty", "")]));
         for server in
             "kafka-server-start zookeeper-server-start connect-distributed schema-registry-start kafka-rest-start \
@@ -140,7 +140,7 @@ impl<'a> Running<'a> {
     }
 
     /// Updates the volumes that this pod has, as its kubelet does.
-    fn mount(&self, objects: &Objects) {
+    pub fn mount(&self, objects: &Objects) {
         for volume in ["config", "live", "shared-scripts"] {
             let Some(map) = named(&self.template["spec"]["volumes"], volume)["configMap"]["name"].as_str() else {
                 continue;
@@ -161,7 +161,7 @@ impl<'a> Running<'a> {
     }
 
     /// Runs a script below `/etc/cpgen`. Returns its output from the server's start on, or its errors.
-    fn run(&self, script: &str) -> Result<String, String> {
+    pub fn run(&self, script: &str) -> Result<String, String> {
         let mut bash = self.pod.bash(&[&self.moved(&format!("/etc/cpgen/{script}"))], &[]);
         for variable in self.template["spec"]["containers"][0]["env"].as_array().unwrap() {
             let name = variable["name"].as_str().unwrap();

@@ -38,7 +38,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "8f4ab22f1a2d3149376a82a71f073874"
+        cpgen.dev/config-checksum: "54653ff1994ce49d1016395b95589868"
     spec:
       serviceAccountName: cp-connect
       automountServiceAccountToken: false

@@ -35,6 +35,8 @@ data:
     advertised.listeners=REPLICATION://{pod}.cp-kafka-headless:9091,INTERNAL://{pod}.cp-kafka-headless:9092
     broker.rack={zone}
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -103,4 +105,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "4f7625e0ffc17cd2ac3fc86c2498a205"
+  checksum: "37f866a20c9da9ddea68d8d4f4a1bac0"

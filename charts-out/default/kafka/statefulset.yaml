@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4f7625e0ffc17cd2ac3fc86c2498a205"
+        cpgen.dev/config-checksum: "37f866a20c9da9ddea68d8d4f4a1bac0"
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false

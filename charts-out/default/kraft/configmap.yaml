@@ -27,6 +27,8 @@ data:
   pod.properties: |
     node.id={id}
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -140,4 +142,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: da0c800c3000c7e31f3c14fa2e7a3008
+  checksum: aae33140d85fc1ccf96b86191e677f1e

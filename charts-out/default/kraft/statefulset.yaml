@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: da0c800c3000c7e31f3c14fa2e7a3008
+        cpgen.dev/config-checksum: aae33140d85fc1ccf96b86191e677f1e
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

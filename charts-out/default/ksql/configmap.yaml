@@ -54,8 +54,14 @@ data:
     for file in /etc/cpgen/connect-login/*/*/*; do
       [ -f "$file" ] || continue
       login=$(<"$file") # name:password
-      (umask 077 && printf 'username=%s\npassword=%s\n' "$(escaped "${login%%:*}")" "$(escaped "${login#*:}")" \
-        >/tmp/connect-login.properties)
+      is_utf8 "$login" || { echo "the login for Connect must be UTF-8 text" >&2 && exit 1; }
+      (
+        end_on_failure
+        umask 077
+        name=$(escaped "${login%%:*}")
+        password=$(escaped "${login#*:}")
+        printf 'username=%s\npassword=%s\n' "$name" "$password" >/tmp/connect-login.properties
+      )
     done
     await_brokers
     mkdir -p /var/lib/kafka-streams/state
@@ -68,4 +74,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "25782768180b64d95aab64077b5936e7"
+  checksum: e67c6594cec99544d951e6dad500b696

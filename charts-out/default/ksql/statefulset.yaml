@@ -44,7 +44,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "25782768180b64d95aab64077b5936e7"
+        cpgen.dev/config-checksum: e67c6594cec99544d951e6dad500b696
     spec:
       serviceAccountName: cp-ksql
       automountServiceAccountToken: false

@@ -44,4 +44,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "861e01d9cc3501476e342e2a6c4af6f6"
+  checksum: "04f6eca1d83f845fa7732fc70fafda88"

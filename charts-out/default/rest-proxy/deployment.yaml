@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "861e01d9cc3501476e342e2a6c4af6f6"
+        cpgen.dev/config-checksum: "04f6eca1d83f845fa7732fc70fafda88"
     spec:
       serviceAccountName: cp-rest-proxy
       automountServiceAccountToken: false

@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "31b8b082cf243110b3237f6713eb5ad9"
+        cpgen.dev/config-checksum: "07035108db4eebc869c3ccee960dde6b"
     spec:
       serviceAccountName: cp-schema-registry
       automountServiceAccountToken: false

@@ -40,7 +40,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: control-center
-        cpgen.dev/config-checksum: d86441a154c34703b49866a4cf806a85
+        cpgen.dev/config-checksum: "7e45d9e227ac27954eebf35aaaf39648"
     spec:
       serviceAccountName: orders-control-center
       automountServiceAccountToken: false

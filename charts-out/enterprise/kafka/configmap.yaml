@@ -56,6 +56,8 @@ data:
     advertised.listeners=REPLICATION://{pod}.orders-kafka-headless.streaming.svc.cluster.local:9091,INTERNAL://{pod}.orders-kafka-headless.streaming.svc.cluster.local:9092
     broker.rack={zone}
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -124,4 +126,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: f6e52f2249d945a81654f252a239b2aa
+  checksum: "82ec804875d0a50b21c93ddbc162f589"

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: f6e52f2249d945a81654f252a239b2aa
+        cpgen.dev/config-checksum: "82ec804875d0a50b21c93ddbc162f589"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

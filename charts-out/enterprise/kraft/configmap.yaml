@@ -19,9 +19,10 @@ data:
     controller.quorum.bootstrap.servers=orders-kraft-0.orders-kraft-headless.streaming.svc.cluster.local:9093,orders-kraft-1.orders-kraft-headless.streaming.svc.cluster.local:9093,orders-kraft-2.orders-kraft-headless.streaming.svc.cluster.local:9093
     controller.listener.names=CONTROLLER
     listeners=CONTROLLER://:9093
-    listener.security.protocol.map=CONTROLLER:PLAINTEXT
+    listener.security.protocol.map=CONTROLLER:PLAINTEXT,REPLICATION:PLAINTEXT
     log.dirs=/var/lib/kafka/metadata/logs
     controller.quorum.auto.join.enable=true
+    inter.broker.listener.name=REPLICATION
     default.replication.factor=3
     min.insync.replicas=2
     unclean.leader.election.enable=false
@@ -31,6 +32,7 @@ data:
     confluent.license.topic.replication.factor=3
     confluent.metadata.topic.replication.factor=3
     confluent.security.event.logger.exporter.kafka.topic.replicas=3
+    kafka.rest.enable=false
     metric.reporters=org.apache.kafka.common.metrics.JmxReporter,io.confluent.telemetry.reporter.TelemetryReporter
     confluent.telemetry.exporter.controlcenter.type=http
     confluent.telemetry.exporter.controlcenter.enabled=true
@@ -49,6 +51,8 @@ data:
     node.id={id}
     advertised.listeners=CONTROLLER://{pod}.orders-kraft-headless.streaming.svc.cluster.local:9093
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -165,4 +169,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "0aa7b4395aafa2f4fd827b49c8cba252"
+  checksum: "63d603e75522aab9bad5c52dba13f52f"

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "0aa7b4395aafa2f4fd827b49c8cba252"
+        cpgen.dev/config-checksum: "63d603e75522aab9bad5c52dba13f52f"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

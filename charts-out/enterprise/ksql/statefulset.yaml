@@ -45,7 +45,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: d50ca70f2347a7ead99a55183191f09d
+        cpgen.dev/config-checksum: "85e4870db6ec8e5eae433967f18181f3"
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false

@@ -67,7 +67,7 @@ data:
     kafka.listeners.replication=3aa56d12
     kafka.storage=e5a2d660
     kraft.clusterId=12ae32cb
-    kraft.config=e85e6332
+    kraft.config=b62cf496
     kraft.listener=1cae7c49
     kraft.metadataVersion=0fc9e981
     kraft.storage=30bfb308

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3e3e79750a93cade1dbc9a6a9167d662"
+        cpgen.dev/config-checksum: "1e196f098c5a130b4d5b4dcf6dd2f40c"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false

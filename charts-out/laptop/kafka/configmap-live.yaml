@@ -168,9 +168,9 @@ data:
     obstacles() {
       local reason
       # The replicas of a disk that this broker has lost come back with a new one, and not by waiting. Nobody needs the only broker
-      # that is behind.
+      # that is behind. But if a partition that it leads lacks a replica, a second one is behind.
       local is_the_fault=${offline:-0}
-      ! closes_budget alone || is_the_fault=1
+      if closes_budget alone && [[ $(verdict 127.0.0.1 "$CPGEN_READY_PORT") != *under-replicated* ]]; then is_the_fault=1; fi
       reasons | while read -r reason; do
         if [ "$is_the_fault" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
       done

@@ -35,6 +35,8 @@ data:
     advertised.listeners=REPLICATION://{pod}.cp-kafka-headless:9091,INTERNAL://{pod}.cp-kafka-headless:9092
     broker.rack={zone}
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -103,4 +105,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "40df5c7945439ca6e739bc8edc4f319f"
+  checksum: "6065c4266a08f2796d2380e30eb16031"

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "40df5c7945439ca6e739bc8edc4f319f"
+        cpgen.dev/config-checksum: "6065c4266a08f2796d2380e30eb16031"
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false
@@ -136,10 +136,10 @@ spec:
               - /etc/cpgen/live/stop.sh
         resources:
           requests:
-            cpu: "160m"
-            memory: "1Gi"
+            cpu: "240m"
+            memory: "1536Mi"
           limits:
-            memory: "1Gi"
+            memory: "1536Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -28,6 +28,8 @@ data:
     node.id={id}
     advertised.listeners=CONTROLLER://{pod}.cp-kraft-headless:9093
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -144,4 +146,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: f9cf3778f37b5d27e1cc8e329107fa43
+  checksum: ba562d3bc386c4a1b95ba24bd94ffb44

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: f9cf3778f37b5d27e1cc8e329107fa43
+        cpgen.dev/config-checksum: ba562d3bc386c4a1b95ba24bd94ffb44
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false
@@ -66,7 +66,7 @@ spec:
         - name: LOG_DIR
           value: /tmp
         - name: CPGEN_HEAP_OPTS
-          value: "-Xms384m -Xmx384m"
+          value: "-Xms256m -Xmx256m"
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
         - name: CPGEN_EXPORTER_PORT
@@ -124,10 +124,10 @@ spec:
               - /etc/cpgen/live/stop.sh
         resources:
           requests:
-            cpu: "80m"
-            memory: "512Mi"
+            cpu: "120m"
+            memory: "768Mi"
           limits:
-            memory: "512Mi"
+            memory: "768Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -32,9 +32,10 @@ data:
           size: 1Gi
       resources:
         requests:
-          cpu: 80m
+          cpu: 120m
         limits:
-          memory: 512Mi
+          memory: 768Mi
+      heap: 256Mi
       placement:
         hosts: none
         zones: none
@@ -45,9 +46,10 @@ data:
           size: 2Gi
       resources:
         requests:
-          cpu: 160m
+          cpu: 240m
         limits:
-          memory: 1Gi
+          memory: 1536Mi
+      heap: 512Mi
       placement:
         hosts: none
         zones: none
@@ -57,9 +59,10 @@ data:
       replicas: 1
       resources:
         requests:
-          cpu: 80m
+          cpu: 120m
         limits:
-          memory: 512Mi
+          memory: 768Mi
+      heap: 256Mi
       placement:
         hosts: none
         zones: none
@@ -68,9 +71,10 @@ data:
       replicas: 1
       resources:
         requests:
-          cpu: 160m
+          cpu: 240m
         limits:
-          memory: 1Gi
+          memory: 1536Mi
+      heap: 512Mi
       placement:
         hosts: none
         zones: none
@@ -78,9 +82,10 @@ data:
       enabled: false
       resources:
         requests:
-          cpu: 80m
+          cpu: 120m
         limits:
-          memory: 512Mi
+          memory: 768Mi
+      heap: 256Mi
       placement:
         hosts: none
         zones: none
@@ -91,9 +96,10 @@ data:
           size: 1Gi
       resources:
         requests:
-          cpu: 160m
+          cpu: 240m
         limits:
-          memory: 1Gi
+          memory: 1536Mi
+      heap: 512Mi
       placement:
         hosts: none
         zones: none

@@ -15,10 +15,19 @@ data:
   functions.sh: |
     # What the start scripts of all components share. It needs bash and coreutils, no more: newer images carry neither curl
     # nor nc nor python.
+    #
+    # A failed command must end the start. Bash ignores failures in a condition, before `&&`, in <(...), and in a $(...) that is an
+    # argument. So only builtins and questions to other servers stand there.
 
     config=/etc/cpgen/config
     live=/etc/cpgen/live
     ordinal=${HOSTNAME##*-}
+
+    # end_on_failure: extends `set -e` to pipelines and $(...). Call it in a subshell, because users' start scripts do not expect it.
+    end_on_failure() {
+      set -eo pipefail
+      shopt -s inherit_errexit
+    }
 
     # numbers NAME...: ends the script unless these variables hold digits. In $((...)) bash would run commands from them.
     numbers() {
@@ -35,7 +44,7 @@ data:
     keep_config() {
       local kept=/tmp/config file text
       [ "$config" != "$kept" ] || return 0
-      if [ "$(cat "$config/checksum" 2>/dev/null)" != "$CPGEN_CONFIG_CHECKSUM" ]; then
+      if [[ ! -f $config/checksum || $(<"$config/checksum") != "$CPGEN_CONFIG_CHECKSUM" ]]; then
         [ -d "$kept" ] || return 0
         echo "the ConfigMap has changed: this pod starts with its own configuration in $kept"
         exec bash "$kept/start.sh" "$@"
@@ -51,6 +60,8 @@ data:
     }
 
     [[ $0 != */start.sh || -z ${CPGEN_CONFIG_CHECKSUM:-} ]] || keep_config "$@"
+    # Without these commands, every other server would seem to be down.
+    [[ $0 != */start.sh ]] || timeout 60 bash -c 'cat /dev/null'
 
     # The id of this Kafka node.
     if [ -n "${CPGEN_FIRST_ID:-}" ]; then
@@ -119,12 +130,16 @@ data:
     # and each byte holds up to six bits of a code. Bash would need seconds for a loop over all characters.
     replace() {
       [[ $text == *[$1]* ]] || return 0
+      local first_bytes replacements
+      first_bytes=$(tr -cd "$1" <<<"$text" | fold -b -w 1)
       # Lines that end where these characters begin start with their other bytes. The first line gets blanks in that place.
+      replacements=$(
+        tr "$1" '\n' <<<"$text" | tail -n +2 | cut -b "$2-" --complement | paste -d '\0' <(printf '%s\n' "$first_bytes") - |
+          tr '\200-\277\300-\337\340-\357\360-\364' 'A-Za-z0-9+/A-Za-fA-PA-E' | "${@:3}"
+      )
       text=$(
-        paste -d '\0' <(tr -cd "$1" <<<"$text" | fold -b -w 1) \
-          <(tr "$1" '\n' <<<"$text" | tail -n +2 | cut -b "$2-" --complement) |
-          tr '\200-\277\300-\337\340-\357\360-\364' 'A-Za-z0-9+/A-Za-fA-PA-E' | "${@:3}" |
-          paste -d '\0' <(printf '%*s%s' $(($2 - 1)) '' "$text" | tr "$1" '\n' | cut -b "$2-") - | tr -d '\n'
+        printf '%*s%s' $(($2 - 1)) '' "$text" | tr "$1" '\n' | cut -b "$2-" |
+          paste -d '\0' - <(printf '%s\n' "$replacements") | tr -d '\n'
       )
     }
 
@@ -138,20 +153,27 @@ data:
     # surrogates: prints \uXXXX\uXXXX for each character above U+FFFF. The bits of its code are ppppphhhhhhllllllllll. Java
     # wants 110110wwwwhhhhhh 110111llllllllll, where w is p - 1.
     surrogates() {
-      local digits # AAA, 0ppppp, hhhhhh, llllll, llll00, A
+      local planes digits # AAA, 0ppppp, hhhhhh, llllll, llll00, A
       digits=$(paste -d AAA=AA== /dev/null{,,,} - /dev/null{,,,} | base64 -d | base64 -w 8)
-      paste -d 'AN\0AAA=' /dev/null{,} <(cut -b 4 <<<"$digits" | tr B-Q g-v) \
-        <(cut -b 5,6- --output-delimiter 3 <<<"$digits") /dev/null{,,,} | base64 -d |
+      planes=$(cut -b 4 <<<"$digits" | tr B-Q g-v)
+      cut -b 5,6- --output-delimiter 3 <<<"$digits" |
+        paste -d 'AN\0AAA=' /dev/null{,} <(echo "$planes") - /dev/null{,,,} | base64 -d |
         od -An -v -w8 -tx8 --endian=big | cut -b 1,4-7,8-11 --output-delimiter '\u' | tr -d ' '
+    }
+
+    # is_utf8 TEXT
+    is_utf8() {
+      local LC_ALL=C.UTF-8 beyond=$'\355[\240-\277]|\364[\220-\277]|[\365-\377]' # not UTF-8 either, though . matches it
+      [[ $1 =~ ^.*$ ]] || return
+      LC_ALL=C
+      [[ ! $1 =~ $beyond ]]
     }
 
     # escaped TEXT: prints TEXT as the value of a property, or fails if it is not UTF-8.
     escaped() {
-      local -x LC_ALL=C.UTF-8
-      local text beyond=$'\355[\240-\277]|\364[\220-\277]|[\365-\377]' # not UTF-8 either, though . matches it
-      [[ $1 =~ ^.*$ ]] || return
-      LC_ALL=C
-      [[ ! $1 =~ $beyond ]] || return
+      is_utf8 "$1" || return
+      local -x LC_ALL=C
+      local text
       [[ $1 != [$' \t\f']* ]] || printf '\\'
       text=$(printf %s "$1" | tr '\n\r' '\376\377')
       replace $'\\\\\376\377' 1 paste -d '\\' /dev/null -
@@ -166,7 +188,7 @@ data:
       local all=(/etc/cpgen/secrets/*/*/"${1##*/}") one
       ((${#all[@]} > 1)) || { echo "$1" && return; }
       mkdir -p /tmp/trust
-      for one in "${all[@]}"; do cat "$one" && echo; done >"/tmp/trust/${1##*/}"
+      for one in "${all[@]}"; do cat "$one"; echo; done >"/tmp/trust/${1##*/}"
       echo "/tmp/trust/${1##*/}"
     }
 
@@ -186,7 +208,8 @@ data:
       key=$(base64 -di <<<"${BASH_REMATCH[2]}" | od -An -v -tx1 | tr -d '\n')
       [[ ${BASH_REMATCH[1]} == RSA || ! $key =~ $curve ]] || algorithm=" 06 07 2a 86 48 ce 3d 02 01${BASH_REMATCH[1]}"
       key=$(der 30 " 02 01 00$(der 30 "$algorithm")$(der 04 "$key")")
-      printf '%s\n' '-----BEGIN PRIVATE KEY-----' "$(printf %b "${key// /\\x}" | base64 -w 64)" '-----END PRIVATE KEY-----'
+      key=$(printf %b "${key// /\\x}" | base64 -w 64)
+      printf '%s\n' '-----BEGIN PRIVATE KEY-----' "$key" '-----END PRIVATE KEY-----'
     }
 
     # jaas_text TEXT: prints TEXT as it must stand between the quotes of a JAAS option. A config provider would replace ${...}.
@@ -225,12 +248,13 @@ data:
         else
           printf '%s=' "${file##*/}"
         fi
-        if ! escaped "$text"; then
+        if ! is_utf8 "$text"; then
           file=${file#/etc/cpgen/secrets/}
           key=${file#*/}
           echo "key ${key%/*} of Secret ${file%%/*} must be UTF-8 text without NUL bytes to become ${file##*/}" >&2
           exit 1
         fi
+        escaped "$text"
         printf '\n'
       done
     }
@@ -241,6 +265,7 @@ data:
       local name=$1
       shift
       (
+        end_on_failure
         umask 077
         {
           cat "$config/$name" "$@"
@@ -258,13 +283,13 @@ data:
       [[ $1 != */* ]] || set -- agent "$@" # start scripts of users may give no name
       local name=$1 pattern file
       shift
-      rm -f "/tmp/without-$name"
+      [ ! -e "/tmp/without-$name" ] || rm "/tmp/without-$name"
       for pattern; do
         for file in $pattern; do
           [ -f "$file" ] && echo "$file" && return
         done
       done
-      touch "/tmp/without-$name"
+      : >"/tmp/without-$name"
       echo "WARNING: starting without $name: this image has none of $*" >&2
       return 1
     }
@@ -307,7 +332,8 @@ data:
     # configure_or_fall_back PEERS NAME [FILE...]: runs configure, with the last good properties if these have failed. PEERS lists the
     # servers that this one must not be down with.
     configure_or_fall_back() {
-      if falls_back "$1" "$config/$2" "${@:3}"; then
+      prepare_fallback "$1" "$config/$2" "${@:3}"
+      if [ -d /tmp/fallback ]; then
         echo "this server has failed to start while another one is down: it starts with the properties that it was last Ready with"
         config=/tmp/fallback configure "$2"
       else
@@ -315,9 +341,9 @@ data:
       fi
     }
 
-    # falls_back PEERS FILE...: whether the last good properties should replace those in FILEs. If so, they are in /tmp/fallback.
+    # prepare_fallback PEERS FILE...: copies the last good properties to /tmp/fallback if they should replace those in FILEs.
     # /tmp/static.properties has no Secrets, and /tmp/last-good points to its place on the first disk.
-    falls_back() {
+    prepare_fallback() {
       local peers=$1 static=/tmp/static.properties good=/tmp/last-good line has_failed=
       shift
       [[ ! -e $static || -e /tmp/was-ready ]] || has_failed=1
@@ -328,8 +354,8 @@ data:
         line=${line#*=}
         ln -sfn "${line%%,*}/cpgen-last-good-v1.properties" $good
       done <$static
-      [[ -n $has_failed && -s $good && $(<$good) != "$(<$static)" ]] || return 1
-      [ "$(identity <$good)" = "$(identity <$static)" ] && is_later_peer_down "$peers" || return 1
+      [[ -n $has_failed && -s $good && $(<$good) != "$(<$static)" ]] || return 0
+      [ "$(identity <$good)" = "$(identity <$static)" ] && is_later_peer_down "$peers" || return 0
       mkdir /tmp/fallback
       cp $good "/tmp/fallback/${1##*/}"
       [ ! -f "$config/pod.properties" ] || cp "$config/pod.properties" /tmp/fallback

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4f45c88c1406a3f8305a1a49801f55ae"
+        cpgen.dev/config-checksum: "4dc52e0e65ff129136b9015447ae5de1"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

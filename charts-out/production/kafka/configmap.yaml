@@ -36,6 +36,8 @@ data:
     advertised.listeners=REPLICATION://{pod}.orders-kafka-headless.streaming.svc.cluster.local:9091,INTERNAL://{pod}.orders-kafka-headless.streaming.svc.cluster.local:9092
     broker.rack={zone}
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -104,4 +106,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: bf5a2b611fd3646c2e2107cbdf13516b
+  checksum: "75e2ddd1a245578dfec91c789a408cff"

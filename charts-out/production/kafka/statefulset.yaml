@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: bf5a2b611fd3646c2e2107cbdf13516b
+        cpgen.dev/config-checksum: "75e2ddd1a245578dfec91c789a408cff"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -29,6 +29,8 @@ data:
     node.id={id}
     advertised.listeners=CONTROLLER://{pod}.orders-kraft-headless.streaming.svc.cluster.local:9093
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -145,4 +147,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "64396670cc22a61f50e6b234d0e307e5"
+  checksum: "7d682cfa4fdc8bdd03ff495c3dfc567a"

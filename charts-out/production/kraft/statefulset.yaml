@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "64396670cc22a61f50e6b234d0e307e5"
+        cpgen.dev/config-checksum: "7d682cfa4fdc8bdd03ff495c3dfc567a"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

@@ -47,4 +47,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "3e3e79750a93cade1dbc9a6a9167d662"
+  checksum: "1e196f098c5a130b4d5b4dcf6dd2f40c"

@@ -49,6 +49,14 @@ data:
     value.converter.basic.auth.credentials.source=USER_INFO
   pod.properties: |
     rest.advertised.host.name={podIP}
+  libraries: |
+    kafka
+    confluent-common
+    confluent-hub-client
+    confluent-telemetry
+    cp-base-*
+    rest-utils
+    schema-registry
   jaas.conf: |
     KafkaConnect {
       org.apache.kafka.connect.rest.basic.auth.extension.PropertyFileLoginModule required file="/etc/cpgen/users/orders-connect-users/users/users";
@@ -69,12 +77,38 @@ data:
     set -eu
     . /etc/cpgen/config/functions.sh
 
+    # is_library FOLDER: whether the file `libraries` names it, and nobody has added a subfolder.
+    is_library() {
+      local pattern subfolders=("$1"/*/)
+      while read -r pattern; do
+        # shellcheck disable=SC2053 # it is a pattern
+        [[ ${1##*/} != $pattern || -d ${subfolders[0]} ]] || return 0
+      done <"$config/libraries"
+      return 1
+    }
+
+    # skip_libraries: replaces /usr/share/java in plugin.path by links to its other entries. For each entry, Connect scans its whole
+    # class path again.
+    skip_libraries() {
+      local entry line
+      rm -rf /tmp/plugins
+      mkdir /tmp/plugins
+      for entry in /usr/share/java/{,.[!.]}*; do
+        [ ! -e "$entry" ] || is_library "$entry" || ln -s "$entry" /tmp/plugins
+      done
+      while IFS= read -r line; do
+        [[ $line != plugin.path=/usr/share/java,* ]] || printf '%s\n' "plugin.path=/tmp/plugins,${line#*,}"
+      done <"$config/connect-distributed.properties" >>/tmp/connect-distributed.properties
+    }
+
     configure connect-distributed.properties
+    [ ! -e "$config/libraries" ] || skip_libraries
     # Connect puts these into the JAAS lines of mirrors as they are.
     for file in /etc/cpgen/mirror-passwords/*/{,.[!.]}*; do
       [ -f "$file" ] || continue
       quoted=/tmp/mirror-passwords/${file#*/mirror-passwords/}
-      (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$(<"$file")" >"$quoted")
+      password=$(<"$file")
+      (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$password" >"$quoted")
     done
     await_brokers
     export EXTRA_ARGS='-name connectDistributed'
@@ -90,4 +124,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: fc110b949bcdea83267ec85eb0ece867
+  checksum: "3c5a269b240d0b44abcdf930ca8e97b2"

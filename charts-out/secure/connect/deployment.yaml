@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: fc110b949bcdea83267ec85eb0ece867
+        cpgen.dev/config-checksum: "3c5a269b240d0b44abcdf930ca8e97b2"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

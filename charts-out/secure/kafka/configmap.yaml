@@ -55,6 +55,8 @@ data:
     advertised.listeners=REPLICATION://{pod}.orders-kafka-headless.streaming.svc.cluster.local:9091,INTERNAL://{pod}.orders-kafka-headless.streaming.svc.cluster.local:9092
     broker.rack={zone}
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -196,4 +198,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "2b29df38dfca80ba1683a4fcdbda9dc8"
+  checksum: "16f32d8f6e971a2917bb528ddbb73124"

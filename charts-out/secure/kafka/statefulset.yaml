@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "2b29df38dfca80ba1683a4fcdbda9dc8"
+        cpgen.dev/config-checksum: "16f32d8f6e971a2917bb528ddbb73124"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

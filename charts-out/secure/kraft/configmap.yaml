@@ -36,6 +36,8 @@ data:
     node.id={id}
     advertised.listeners=QUORUM://{pod}.orders-kraft-headless.streaming.svc.cluster.local:9090
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -225,4 +227,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "8be529474f1e5dab8daa0d1990aefc70"
+  checksum: "317e6eaa3116f30d7e95a3784c405588"

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "8be529474f1e5dab8daa0d1990aefc70"
+        cpgen.dev/config-checksum: "317e6eaa3116f30d7e95a3784c405588"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

@@ -59,6 +59,8 @@ data:
       [ ! -e "$file" ] || (umask 077 && login_properties "$file" >"/tmp/${file##*/}")
     done
     export CLASSPATH=/etc/cpgen/program/cpgen.jar
+    # The program mostly waits. The second compiler, and a GC thread for each core, would take the room beside its heap.
+    export KAFKA_OPTS="-XX:TieredStopAtLevel=1 -XX:ParallelGCThreads=2 ${KAFKA_OPTS:-}"
     attach KAFKA
     exec kafka-run-class dev.cpgen.Provision --state /etc/cpgen/state --client /tmp/client.properties "$@"
   functions.sh: |
@@ -68,4 +70,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "8096cc5db1daaca8edfeb8c24b855593"
+  checksum: feea0ef8043d0fced93f05afce8b3bf0

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "8096cc5db1daaca8edfeb8c24b855593"
+        cpgen.dev/config-checksum: feea0ef8043d0fced93f05afce8b3bf0
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -58,6 +58,8 @@ data:
       [ ! -e "$file" ] || (umask 077 && login_properties "$file" >"/tmp/${file##*/}")
     done
     export CLASSPATH=/etc/cpgen/program/cpgen.jar
+    # The program mostly waits. The second compiler, and a GC thread for each core, would take the room beside its heap.
+    export KAFKA_OPTS="-XX:TieredStopAtLevel=1 -XX:ParallelGCThreads=2 ${KAFKA_OPTS:-}"
     attach KAFKA
     exec kafka-run-class dev.cpgen.Provision --state /etc/cpgen/state --client /tmp/client.properties "$@"
   functions.sh: |

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-c77aad188a
+  name: orders-provisioning-4734d7008a
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "5c6e600c13facb04242446f247e06ecb"
+        cpgen.dev/config-checksum: cfcc0d4d6717c76a9d6df7613894e39a
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -59,4 +59,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "402f3072584539e5e2b27a40bc378b7b"
+  checksum: "8928f3a824ea7e0e66338de139c5a41d"

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "402f3072584539e5e2b27a40bc378b7b"
+        cpgen.dev/config-checksum: "8928f3a824ea7e0e66338de139c5a41d"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false

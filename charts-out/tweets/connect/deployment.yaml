@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "8d421b75d62c234b431c498026b5cca2"
+        cpgen.dev/config-checksum: f6140b3f63c0af0aa9d7f5187da2c9c3
     spec:
       serviceAccountName: tweets-connect
       automountServiceAccountToken: false
@@ -64,7 +64,7 @@ spec:
         - name: LOG_DIR
           value: /tmp
         - name: CPGEN_HEAP_OPTS
-          value: "-Xms768m -Xmx768m"
+          value: "-Xms512m -Xmx512m"
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
         - name: CPGEN_EXPORTER_PORT
@@ -112,10 +112,10 @@ spec:
           failureThreshold: 6
         resources:
           requests:
-            cpu: "160m"
-            memory: "1Gi"
+            cpu: "240m"
+            memory: "1536Mi"
           limits:
-            memory: "1Gi"
+            memory: "1536Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -36,6 +36,8 @@ data:
     advertised.listeners=REPLICATION://{pod}.tweets-kafka-headless.tweets.svc.cluster.local:9091,INTERNAL://{pod}.tweets-kafka-headless.tweets.svc.cluster.local:9092
     broker.rack={zone}
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -104,4 +106,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: b5a27ab12b0691d9b264f54c68323a31
+  checksum: e459d772a9d9dc5e111c811621c3fcc7

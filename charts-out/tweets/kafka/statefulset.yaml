@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: b5a27ab12b0691d9b264f54c68323a31
+        cpgen.dev/config-checksum: e459d772a9d9dc5e111c811621c3fcc7
     spec:
       serviceAccountName: tweets-kafka
       automountServiceAccountToken: false
@@ -137,10 +137,10 @@ spec:
               - /etc/cpgen/live/stop.sh
         resources:
           requests:
-            cpu: "160m"
-            memory: "1Gi"
+            cpu: "240m"
+            memory: "1536Mi"
           limits:
-            memory: "1Gi"
+            memory: "1536Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -28,6 +28,8 @@ data:
   pod.properties: |
     node.id={id}
   log4j2.properties: |
+    name=cpgen-reloaded
+    monitorInterval=5
     appender.stdout.type=Console
     appender.stdout.name=STDOUT
     appender.stdout.layout.type=PatternLayout
@@ -141,4 +143,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "279f4f107f6061727cc92184b7e0419c"
+  checksum: "67c718a6827d093ec0d495dc3e16d304"

@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "279f4f107f6061727cc92184b7e0419c"
+        cpgen.dev/config-checksum: "67c718a6827d093ec0d495dc3e16d304"
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false
@@ -67,7 +67,7 @@ spec:
         - name: LOG_DIR
           value: /tmp
         - name: CPGEN_HEAP_OPTS
-          value: "-Xms384m -Xmx384m"
+          value: "-Xms256m -Xmx256m"
         - name: KAFKA_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
         - name: CPGEN_EXPORTER_PORT
@@ -125,10 +125,10 @@ spec:
               - /etc/cpgen/live/stop.sh
         resources:
           requests:
-            cpu: "80m"
-            memory: "512Mi"
+            cpu: "120m"
+            memory: "768Mi"
           limits:
-            memory: "512Mi"
+            memory: "768Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -45,7 +45,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "7bafe7f88c77051b7ec3d008d7d1188e"
+        cpgen.dev/config-checksum: "0efb926f571898fa083ee6c0d59fe08e"
     spec:
       serviceAccountName: tweets-ksql
       automountServiceAccountToken: false
@@ -70,7 +70,7 @@ spec:
         - name: LOG_DIR
           value: /tmp
         - name: CPGEN_HEAP_OPTS
-          value: "-Xms614m -Xmx614m"
+          value: "-Xms512m -Xmx512m"
         - name: KSQL_OPTS
           value: "-XX:+ExitOnOutOfMemoryError"
         - name: CPGEN_EXPORTER_PORT
@@ -109,10 +109,10 @@ spec:
           failureThreshold: 3
         resources:
           requests:
-            cpu: "160m"
-            memory: "1Gi"
+            cpu: "240m"
+            memory: "1536Mi"
           limits:
-            memory: "1Gi"
+            memory: "1536Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

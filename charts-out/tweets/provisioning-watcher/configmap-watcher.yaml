@@ -50,6 +50,8 @@ data:
       [ ! -e "$file" ] || (umask 077 && login_properties "$file" >"/tmp/${file##*/}")
     done
     export CLASSPATH=/etc/cpgen/program/cpgen.jar
+    # The program mostly waits. The second compiler, and a GC thread for each core, would take the room beside its heap.
+    export KAFKA_OPTS="-XX:TieredStopAtLevel=1 -XX:ParallelGCThreads=2 ${KAFKA_OPTS:-}"
     attach KAFKA
     exec kafka-run-class dev.cpgen.Provision --state /etc/cpgen/state --client /tmp/client.properties "$@"
   functions.sh: |
@@ -59,4 +61,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "9fecf8fca99efcc747a4f479c565b82b"
+  checksum: "6b8d5ad601f6530bc6a9b27e0fa2e57a"

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "9fecf8fca99efcc747a4f479c565b82b"
+        cpgen.dev/config-checksum: "6b8d5ad601f6530bc6a9b27e0fa2e57a"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-48cf599d14
+  name: tweets-provisioning-4094962bcf
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: f692f2581bd09a56a86657494f256e95
+        cpgen.dev/config-checksum: cb32157f7d5d4d23e81e9c4fa8024cfa
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -32,9 +32,10 @@ data:
           size: 1Gi
       resources:
         requests:
-          cpu: 80m
+          cpu: 120m
         limits:
-          memory: 512Mi
+          memory: 768Mi
+      heap: 256Mi
       placement:
         hosts: none
         zones: none
@@ -45,9 +46,10 @@ data:
           size: 2Gi
       resources:
         requests:
-          cpu: 160m
+          cpu: 240m
         limits:
-          memory: 1Gi
+          memory: 1536Mi
+      heap: 512Mi
       placement:
         hosts: none
         zones: none
@@ -61,9 +63,10 @@ data:
       replicas: 1
       resources:
         requests:
-          cpu: 160m
+          cpu: 240m
         limits:
-          memory: 1Gi
+          memory: 1536Mi
+      heap: 512Mi
       config:
         key.converter: org.apache.kafka.connect.storage.StringConverter
         value.converter: org.apache.kafka.connect.storage.StringConverter
@@ -115,9 +118,10 @@ data:
           size: 1Gi
       resources:
         requests:
-          cpu: 160m
+          cpu: 240m
         limits:
-          memory: 1Gi
+          memory: 1536Mi
+      heap: 512Mi
       config:
         ksql.streams.auto.offset.reset: earliest
       placement:

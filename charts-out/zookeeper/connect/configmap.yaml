@@ -33,6 +33,14 @@ data:
     value.converter.schema.registry.url=http://orders-schema-registry.streaming.svc.cluster.local:8081
   pod.properties: |
     rest.advertised.host.name={podIP}
+  libraries: |
+    kafka
+    confluent-common
+    confluent-hub-client
+    confluent-telemetry
+    cp-base-*
+    rest-utils
+    schema-registry
   log4j.properties: |
     log4j.rootLogger=INFO, stdout
     log4j.appender.stdout=org.apache.log4j.ConsoleAppender
@@ -46,12 +54,38 @@ data:
     set -eu
     . /etc/cpgen/config/functions.sh
 
+    # is_library FOLDER: whether the file `libraries` names it, and nobody has added a subfolder.
+    is_library() {
+      local pattern subfolders=("$1"/*/)
+      while read -r pattern; do
+        # shellcheck disable=SC2053 # it is a pattern
+        [[ ${1##*/} != $pattern || -d ${subfolders[0]} ]] || return 0
+      done <"$config/libraries"
+      return 1
+    }
+
+    # skip_libraries: replaces /usr/share/java in plugin.path by links to its other entries. For each entry, Connect scans its whole
+    # class path again.
+    skip_libraries() {
+      local entry line
+      rm -rf /tmp/plugins
+      mkdir /tmp/plugins
+      for entry in /usr/share/java/{,.[!.]}*; do
+        [ ! -e "$entry" ] || is_library "$entry" || ln -s "$entry" /tmp/plugins
+      done
+      while IFS= read -r line; do
+        [[ $line != plugin.path=/usr/share/java,* ]] || printf '%s\n' "plugin.path=/tmp/plugins,${line#*,}"
+      done <"$config/connect-distributed.properties" >>/tmp/connect-distributed.properties
+    }
+
     configure connect-distributed.properties
+    [ ! -e "$config/libraries" ] || skip_libraries
     # Connect puts these into the JAAS lines of mirrors as they are.
     for file in /etc/cpgen/mirror-passwords/*/{,.[!.]}*; do
       [ -f "$file" ] || continue
       quoted=/tmp/mirror-passwords/${file#*/mirror-passwords/}
-      (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$(<"$file")" >"$quoted")
+      password=$(<"$file")
+      (umask 077 && mkdir -p "${quoted%/*}" && jaas_text "$password" >"$quoted")
     done
     await_brokers
     export EXTRA_ARGS='-name connectDistributed'
@@ -67,4 +101,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: ab534c8169673befb93b4dfbcfa3f165
+  checksum: "7b2b56f7889cbd4344ee0266e0e82731"

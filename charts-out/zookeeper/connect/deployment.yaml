@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ab534c8169673befb93b4dfbcfa3f165
+        cpgen.dev/config-checksum: "7b2b56f7889cbd4344ee0266e0e82731"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

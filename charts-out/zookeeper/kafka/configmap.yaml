@@ -98,4 +98,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: e431c514638a386abbdc35c9908819d6
+  checksum: cca0caac82bbd15fe57cddaafaeda051

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: e431c514638a386abbdc35c9908819d6
+        cpgen.dev/config-checksum: cca0caac82bbd15fe57cddaafaeda051
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -45,7 +45,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: d2429bf33a0953e1f523c348025c0f23
+        cpgen.dev/config-checksum: e13d390513486fc4c5fd6f1eb2caac56
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false

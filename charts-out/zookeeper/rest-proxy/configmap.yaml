@@ -44,4 +44,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: ab0a101c2e43f3b8592253740607e94b
+  checksum: "483a9433ac4cda0e85b6b6c89e7e1f5d"

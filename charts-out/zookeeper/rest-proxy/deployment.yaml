@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ab0a101c2e43f3b8592253740607e94b
+        cpgen.dev/config-checksum: "483a9433ac4cda0e85b6b6c89e7e1f5d"
     spec:
       serviceAccountName: orders-rest-proxy
       automountServiceAccountToken: false

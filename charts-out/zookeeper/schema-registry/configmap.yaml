@@ -45,4 +45,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: a1f1896417965fabba9483d380c5bad8
+  checksum: "90cce8cf6bb9cc3abab6645b04a82e32"

@@ -46,7 +46,7 @@ data:
     numbers ordinal
     while IFS='=' read -r key value; do
       case $key in
-        dataDir) mkdir -p "$value" && echo $((ordinal + 1)) >"$value/myid" ;;
+        dataDir) mkdir -p "$value"; echo $((ordinal + 1)) >"$value/myid" ;;
         dataLogDir) mkdir -p "$value" ;;
       esac
     done </tmp/zookeeper.properties
@@ -80,4 +80,4 @@ data:
   fallback.sh: |
     # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
-  checksum: "395d88e431fcb5cd09c799b6dc3aefa5"
+  checksum: d76f03c2227e648060fb68c3b98dfeb0

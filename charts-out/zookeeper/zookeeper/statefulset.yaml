@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: zookeeper
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "395d88e431fcb5cd09c799b6dc3aefa5"
+        cpgen.dev/config-checksum: d76f03c2227e648060fb68c3b98dfeb0
     spec:
       serviceAccountName: orders-zookeeper
       automountServiceAccountToken: false

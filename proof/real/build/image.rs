@@ -17,10 +17,10 @@ use crate::real::Scope;
 use crate::support::binary::executable;
 
 /// One image in an archive.
-struct Image {
-    names: Vec<String>,
-    layers: Vec<PathBuf>,
-    settings: Value,
+pub(super) struct Image {
+    pub names: Vec<String>,
+    pub layers: Vec<PathBuf>,
+    pub settings: Value,
 }
 
 /// Returns an archive with all images of a line, under the names that `cpgen show images` prints.
@@ -34,16 +34,21 @@ pub fn platform(line: Line) -> Result<PathBuf> {
     archive(&format!("image-{}", line.platform()), &images)
 }
 
-fn of_line(line: Line, names: Vec<String>) -> Result<Image> {
+/// Returns the user and the variables of a line's images, with `more_variables`.
+pub(super) fn settings(line: Line, more_variables: &[String]) -> Value {
     // The recorder judges properties like the servers of this line.
     let environment = ["LANG=C.UTF-8".to_string(), format!("CONFLUENT_LINE={}", line.platform())];
-    let settings = json!({"User": "appuser", "WorkingDir": "/home/appuser", "Env": environment, "Cmd": ["bash"]});
+    let environment = [&environment, more_variables].concat();
+    json!({"User": "appuser", "WorkingDir": "/home/appuser", "Env": environment, "Cmd": ["bash"]})
+}
+
+fn of_line(line: Line, names: Vec<String>) -> Result<Image> {
     let mut layers = vec![debian::base()?, debian::java(line)?, layers::kafka(line)?];
     // Java 11 cannot write such an archive.
     if line >= Line::V7 {
         layers.push(classes::classes(line)?);
     }
-    Ok(Image { names, layers, settings })
+    Ok(Image { names, layers, settings: settings(line, &[]) })
 }
 
 /// Writes images with Confluent's servers and converter in the place of the stand-ins, and returns their archive. `files` is
@@ -102,7 +107,7 @@ const REPOSITORIES: [&str; 5] = ["cp-zookeeper", "cp-kafka", "cp-enterprise-kafk
 
 /// Returns the names of all images of a line in the profiles. Images with version numbers of their own belong to the
 /// newest line.
-fn names(line: Line) -> Result<Vec<String>> {
+pub(super) fn names(line: Line) -> Result<Vec<String>> {
     if !line.is_on_nodes() {
         return Ok(REPOSITORIES.map(|name| format!("confluentinc/{name}:{}", line.version())).into());
     }
@@ -145,7 +150,7 @@ fn archive(name: &str, images: &[Image]) -> Result<PathBuf> {
 }
 
 /// Writes `image.tar` to `place`.
-fn pack(images: &[Image], place: &Path, log: &Path) -> Result<()> {
+pub(super) fn pack(images: &[Image], place: &Path, log: &Path) -> Result<()> {
     let tree = place.join("tree");
     fs::create_dir(&tree)?;
     let manifest = images.iter().map(|image| image.write(&tree)).collect::<Result<Vec<Value>>>()?;

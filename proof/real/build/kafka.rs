@@ -74,7 +74,7 @@ pub fn jars(line: Line) -> Result<PathBuf> {
     })
 }
 
-fn download(pom: &Path, to: &Path, options: &[String], log: &Path) -> Result<()> {
+pub(super) fn download(pom: &Path, to: &Path, options: &[String], log: &Path) -> Result<()> {
     let mut maven = command("mvn");
     maven.args(["--batch-mode", "--quiet", "--file"]).arg(pom.join("pom.xml")).args([COPY, "-DincludeScope=runtime"]);
     run(maven.args(options).arg(format!("-DoutputDirectory={}", to.display())), log)

@@ -93,7 +93,7 @@ pub fn pack(place: &Path, log: &Path) -> Result<()> {
     Ok(fs::remove_dir_all(place.join("tree"))?)
 }
 
-fn copy(from: &Path, to: &Path) -> Result<()> {
+pub(super) fn copy(from: &Path, to: &Path) -> Result<()> {
     for file in files_below(from)? {
         let target = to.join(file.strip_prefix(from)?);
         fs::create_dir_all(target.parent().context("a file lies in a folder")?)?;

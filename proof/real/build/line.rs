@@ -13,6 +13,8 @@ pub enum Line {
     V7_4,
     /// 7.9, the last one with ZooKeeper.
     V7,
+    /// 8.2, the last one with Java 21.
+    V8_2,
     /// 8.3, the default of cpgen.
     V8,
     /// 8.4, the newest.
@@ -40,8 +42,10 @@ impl Line {
             Line::V6_2 => ("6.2.0", "2.8.2", "kafka-old", eleven, Some(("0.14.0", "1.6.2"))),
             Line::V7_4 => ("7.4.0", "3.4.1", "kafka-old", eleven, Some(("0.18.0", "1.7.1"))),
             Line::V7 => ("7.9.2", "3.9.2", "kafka-3.9", (17, "bookworm"), current),
+            Line::V8_2 => ("8.2.1", "4.2.1", "kafka-4.3", (21, "trixie"), current),
             Line::V8 => ("8.3.0", "4.3.1", "kafka-4.3", (25, "trixie"), current),
-            Line::V8_4 => ("8.4.1", "4.4.0", "kafka-4.3", (25, "trixie"), current),
+            // Confluent has the exporter 1.6.0. Maven Central has no later one than this.
+            Line::V8_4 => ("8.4.1", "4.4.0", "kafka-4.3", (25, "trixie"), Some(("1.0.1", "1.7.1"))),
         };
         Contents { tag, kafka, source, java, agents }
     }

@@ -6,6 +6,7 @@ mod classes;
 pub mod command;
 pub mod conda;
 mod debian;
+pub mod faithful;
 mod files;
 pub mod go;
 mod image;
@@ -100,7 +101,7 @@ pub fn pause_image() -> Result<PathBuf> {
 
 /// Returns the flag by which the verifiable `producer` or `consumer` (`side`) takes a file with settings.
 pub fn settings_flag(line: Line, side: &str) -> String {
-    if line < Line::V8 { format!("--{side}.config") } else { "--command-config".to_string() }
+    if line < Line::V8_2 { format!("--{side}.config") } else { "--command-config".to_string() }
 }
 
 /// Returns the class path of a line's Kafka on this machine.

@@ -1,6 +1,6 @@
 //! The commands of the documentation that need a cluster, run as they stand on each page.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
@@ -47,7 +47,7 @@ fn others(stand: &mut Stand) -> Result<String> {
 pub fn run(stand: &mut Stand, page: &Page, has_servers: bool) -> Result<String> {
     stand.clear()?;
     let before = namespaces(stand)?;
-    let measured = commands(&stand.cluster, page, has_servers);
+    let measured = commands(&stand.cluster, page, has_servers, &|| Ok(()));
     let mut made = namespaces(stand)?.into_iter().filter(|namespace| !before.contains(namespace));
     let removed = made.try_for_each(|namespace| remove_namespace(&stand.cluster, &namespace));
     let renewed = removed.and_then(|()| stand.cluster.renew_volumes(&[]));
@@ -55,16 +55,24 @@ pub fn run(stand: &mut Stand, page: &Page, has_servers: bool) -> Result<String> 
     measured.and_then(|measured| renewed.map(|()| measured))
 }
 
-fn commands(cluster: &Cluster, page: &Page, has_servers: bool) -> Result<String> {
-    let folder =
-        PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("documented").join(page.path.file_name().context("a name")?);
+/// `before_last` runs before the last block for a cluster, which removes the platform.
+pub fn commands(
+    cluster: &Cluster,
+    page: &Page,
+    has_servers: bool,
+    before_last: &dyn Fn() -> Result<()>,
+) -> Result<String> {
+    let folder = cluster.folder().join("documented").join(page.path.file_name().context("a name")?);
     page.prepare(&folder);
     let has_images = has_servers || Scope::from_environment()? == Scope::Existing;
     let (mut count, mut left_out) = (0, 0);
     let blocks = page.blocks();
     // `cargo test` runs what comes after the last command for a cluster.
     let end = blocks.iter().rposition(|block| block.language == "bash").map_or(0, |last| last + 1);
-    for block in &blocks[..end] {
+    for (number, block) in (1..).zip(&blocks[..end]) {
+        if number == end {
+            before_last()?;
+        }
         block.write(&folder);
         let commands = match block.language {
             "bash" if block.needs_images && !has_images => {

@@ -30,7 +30,7 @@ const OUTER_RUN: [&str; 5] = ["CPGEN_PART", "CPGEN_COMMIT", "CPGEN_TIMES", "CPGE
 fn script(stand: &mut Stand, line: Line) -> Result<String> {
     stand.clear()?;
     let mut script = stand.cluster.command(&project(".ci/images"))?;
-    script.arg(line.version()).env("CPGEN_PROOF", std::env::current_exe()?);
+    script.arg(line.version()).env("CPGEN_STAND_INS", "1").env("CPGEN_PROOF", std::env::current_exe()?);
     for variable in OUTER_RUN {
         script.env_remove(variable);
     }

@@ -17,6 +17,7 @@ mod connection;
 mod documented;
 mod failing;
 mod failover;
+mod faithful;
 mod gitops;
 mod governed;
 mod growing;
@@ -148,6 +149,7 @@ pub const CASES: &[&[Case]] = &[
     provisioning::CASES,
     documented::CASES,
     images::CASES,
+    faithful::CASES,
     securing::CASES,
     failing::CASES,
     rolling::CASES,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use anyhow::Result;
 
-use super::{Case, Shape, tiering, upgrading};
+use super::{Case, Shape, faithful, tiering, upgrading};
 use crate::real::build::{self, Line, Minor};
 use crate::real::cluster::process::at_once;
 
@@ -30,6 +30,9 @@ pub fn prepare(chosen: &[(&Case, Minor)]) -> Result<()> {
     }
     for line in further_lines(chosen) {
         build::image(line)?;
+    }
+    for (_, line) in faithful::LINES.into_iter().filter(|(start, _)| has_any(chosen, &[start])) {
+        build::faithful::prepare(line)?;
     }
     Ok(())
 }

@@ -54,6 +54,17 @@ impl Node {
         run(Command::new("mount").args(["-t", "tmpfs", "-o", "size=8g", "tmpfs"]).arg(self.disks())).map(drop)
     }
 
+    /// Puts its empty disks on the machine's. In memory, a pod's files would count against its limit for good.
+    pub fn use_real_disks(&self) -> Result<()> {
+        self.shell(&format!("cp --archive {0} {0}-real; mount --bind {0}-real {0}", self.disks().display())).map(drop)
+    }
+
+    /// Returns the folder of its memory cgroup.
+    pub fn memory_cgroup(&self) -> PathBuf {
+        let first_version = Path::new("/sys/fs/cgroup/memory");
+        if first_version.is_dir() { first_version } else { Path::new("/sys/fs/cgroup") }.join(&self.cgroup)
+    }
+
     /// Switches the node on, for the first time or after a failure.
     pub fn start(&mut self, binaries: &Path, kubeconfig: &Path) -> Result<()> {
         fs::create_dir_all(&self.folder)?;

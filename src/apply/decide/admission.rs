@@ -43,7 +43,7 @@ pub struct PodSet {
     /// True if the run has yet to create the ServiceAccount of the pods.
     pub lacks_account: bool,
     replicas: u64,
-    old_pods: Vec<Value>,
+    pub old_pods: Vec<Value>,
     /// The template of each PVC that the new pods need, and that does not exist.
     new_claims: Vec<Value>,
 }

@@ -22,6 +22,9 @@ const DEAD_WEBHOOK: &str = "failed calling webhook";
 const OF_KUBERNETES: [&str; 4] = ["violates PodSecurity", " usage per ", " ratio per ", "failed quota: "];
 /// A ServiceAccount or a class is missing. The check of requirements reports that.
 const MISSING: [&str; 2] = ["error looking up service account", "no PriorityClass with name"];
+/// The annotation with the SecurityContextConstraints (SCC) by which OpenShift has admitted a pod.
+const SCC: &str = "openshift.io/scc";
+const SCCS_OF_EVERYBODY: [&str; 2] = ["restricted-v2", "restricted-v3"];
 
 /// True if a controller's failure to create a pod lasts until somebody changes the pod or a rule. A full quota may free up.
 pub fn is_final_refusal(message: &str) -> bool {
@@ -77,7 +80,7 @@ impl Connection<'_> {
             json_patch::merge(&mut pod["spec"], &json!({ "serviceAccountName": null, "serviceAccount": null }));
         }
         let message = match self.try_pod(&pod)? {
-            Ok(admitted) => return Ok(Trial { pod: admitted, verdict: Verdict::Admitted }),
+            Ok(admitted) => return Ok(Trial { verdict: verdict_on_admitted(&admitted, set), pod: admitted }),
             Err(refusal) => refusal.message,
         };
         let says = |words: &[&str]| words.iter().any(|word| message.contains(word));
@@ -117,6 +120,23 @@ impl Connection<'_> {
             Err(error) if matches!(error.kind, ErrorKind::Unavailable | ErrorKind::NoKubectl) => Err(error.into()),
             answer => Ok(answer),
         }
+    }
+}
+
+/// OpenShift admits a pod by the SCCs of its ServiceAccount or of its creator, and a controller has none of its own.
+fn verdict_on_admitted(admitted: &Value, set: &PodSet) -> Verdict {
+    let scc = &admitted["metadata"]["annotations"][SCC];
+    let proves_right = |running: &Value| {
+        running["metadata"]["annotations"][SCC] == *scc
+            && running["spec"]["serviceAccountName"] == admitted["spec"]["serviceAccountName"]
+    };
+    match scc.as_str() {
+        Some(name) if !SCCS_OF_EVERYBODY.contains(&name) && !set.old_pods.iter().any(proves_right) => {
+            Verdict::Inconclusive(format!(
+                "OpenShift has admitted your pod by the SCC {name}, which its ServiceAccount may lack"
+            ))
+        }
+        _ => Verdict::Admitted,
     }
 }
 

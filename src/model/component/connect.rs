@@ -221,6 +221,9 @@ fn instance<'a>(
     config
         .properties("connect-distributed.properties", &properties)
         .text("pod.properties", "rest.advertised.host.name={podIP}\n".into());
+    if !workload.sets("plugin.path") {
+        config.text("libraries", library_folders(own));
+    }
     http.add_users("org.apache.kafka.connect.rest.basic.auth.extension.PropertyFileLoginModule", &mut config);
     let mut instance = Instance::new(context, &plan);
     secrets.mount("connectors", &mut instance.storage);
@@ -241,6 +244,19 @@ fn instance<'a>(
         instance.ports.push(NamedPort::new(WORKERS, WORKERS_PORT));
     }
     instance
+}
+
+/// Returns the folders of `/usr/share/java` that Connect need not scan, as a pattern on each line.
+///
+/// `kafka-serde-tools` is on the class path too, but its converters keep a class loader of their own.
+fn library_folders(own: &Connect) -> String {
+    const ON_CLASS_PATH: [&str; 2] = ["kafka", "confluent-common"];
+    const WITHOUT_PLUGINS: [&str; 5] =
+        ["confluent-hub-client", "confluent-telemetry", "cp-base-*", "rest-utils", "schema-registry"];
+    let may_have_more_jars = own.image != Default::default()
+        || own.volumes.values().any(|volume| volume.mount_path.starts_with("/usr/share/java"));
+    let folders = ON_CLASS_PATH.iter().chain(WITHOUT_PLUGINS.iter().filter(|_| !may_have_more_jars));
+    folders.map(|folder| format!("{folder}\n")).collect()
 }
 
 /// The prefix of the properties of its HTTPS listener.

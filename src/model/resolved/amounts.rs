@@ -32,6 +32,38 @@ pub fn check_heap(context: &Context, plan: &InstancePlan, findings: &mut Finding
         let section = plan.section.join(".");
         let fix = format!("raise {section}.resources.limits.memory: a process takes more memory than its heap");
         error(&["heap"], sentence, fix);
+    } else if size >= SMALLEST_HEAP {
+        check_room(context, plan, size, findings);
+    }
+}
+
+/// The MiB that the container of a server takes beside its heap, by component. `docs/reference/memory.md` has the measurements.
+const BESIDE_HEAP: [(&str, u64); 7] = [
+    ("connect", 384),
+    ("kafka", 448),
+    ("kraft", 224),
+    ("ksql", 448),
+    ("rest-proxy", 192),
+    ("schema-registry", 192),
+    ("zookeeper", 128),
+];
+
+fn check_room(context: &Context, plan: &InstancePlan, heap: u64, findings: &mut Findings) {
+    let workload = plan.workload;
+    let needed = BESIDE_HEAP.iter().find(|(component, _)| *component == plan.component.name);
+    let (Some((_, needed)), Some(limit)) = (needed, workload.resources.limits.get("memory")) else { return };
+    // Jobs have no ports.
+    let is_known_server =
+        !plan.ports.is_empty() && !workload.env.contains_key(&format!("{}_HEAP_OPTS", plan.java.prefix));
+    let (room, heap) = (limit.units().saturating_sub(heap) >> 20, heap >> 20);
+    if is_known_server && room < *needed {
+        let sentence = format!(
+            "the memory limit leaves {room}Mi beside a heap of {heap}Mi, and this server takes {needed}Mi there"
+        );
+        let with_headroom = ((heap + needed) * 10 / 9).next_multiple_of(128);
+        let fix = format!("set `heap: {heap}Mi` with a memory limit of {with_headroom}Mi, or set a smaller `heap`");
+        let key: &[&str] = if workload.heap.is_some() { &["heap"] } else { &["resources", "limits", "memory"] };
+        context.warning(findings, "tight-memory", &[&plan.section[..], key].concat(), sentence, fix);
     }
 }
 

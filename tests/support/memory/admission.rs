@@ -31,6 +31,8 @@ pub struct Admission {
     /// The `limits.memory` of a ResourceQuota.
     pub memory_quota: Option<&'static str>,
     pub webhook: Option<Webhook>,
+    /// The SCC by which OpenShift admits pods.
+    pub scc: Option<&'static str>,
     /// The user has only the Role of the manual.
     pub has_rbac: bool,
 }
@@ -44,6 +46,7 @@ impl Default for Admission {
             most_memory: Some("64Gi"),
             memory_quota: Some("1Ti"),
             webhook: None,
+            scc: None,
             has_rbac: true,
         }
     }
@@ -78,6 +81,7 @@ pub fn main_container(pod: &Value) -> &Value {
 
 impl Admission {
     pub const BARE: Admission = Admission {
+        scc: None,
         rewrites: false,
         injects_sidecar: false,
         is_restricted: false,
@@ -185,7 +189,10 @@ impl World {
     /// Returns a pod after admission, or the refusal in the API server's words.
     pub(super) fn admit_pod(&self, pod: Value, is_of_person: bool) -> Result<Value> {
         let Admission { is_restricted, most_memory, memory_quota, webhook, .. } = self.admission;
-        let pod = self.admission.mutated(pod);
+        let mut pod = self.admission.mutated(pod);
+        if let Some(scc) = self.admission.scc {
+            pod["metadata"]["annotations"]["openshift.io/scc"] = scc.into();
+        }
         let name = ObjectRef::of(&pod).name;
         let refuse =
             |reason: String| Err(Error::new(ErrorKind::Forbidden, format!("pods \"{name}\" is forbidden: {reason}")));

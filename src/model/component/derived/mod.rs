@@ -1,5 +1,6 @@
 //! What several components share.
 
+pub(crate) mod admin_api;
 pub(crate) mod budget;
 mod client;
 mod clusters;

@@ -22,6 +22,7 @@ mod tiering;
 pub use pool::PoolSettings;
 pub(crate) use pool::{INHERITED, pools};
 pub use scaling::{Rebalance, ScaleGuard};
+pub(crate) use security::of_balancer;
 pub use security::{of_brokers, of_clients, of_peers};
 pub use settings::{DISK, Kafka};
 
@@ -32,6 +33,7 @@ use kafka_verdict::property::Server;
 use kube_verdict::source::Findings;
 use nodes::Nodes;
 
+use super::derived::admin_api;
 use super::{Component, License};
 use crate::model::resolved::{Context, Instance};
 
@@ -96,6 +98,7 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
     super::derived::listener_check::check(context, findings);
     properties::check_brokers(context, findings);
     gate::check(context, findings);
+    admin_api::check(context, findings);
     image::check(context, findings);
     services::expose(context, &mut instances, &listeners, findings);
     shared::add(context, &mut instances, &listeners);

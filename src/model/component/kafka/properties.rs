@@ -6,7 +6,7 @@ use super::nodes::Nodes;
 use super::settings::Broker;
 use super::{COMPONENT, security};
 use crate::model::component::derived::instead;
-use crate::model::component::derived::oauth;
+use crate::model::component::derived::{admin_api, oauth};
 use crate::model::resolved::{
     Authorizer, Context, ControllerRole, Facts, Files, Properties, authorize, check_config, enable_migration, keep_jmx,
     replication, telemetry, topic_defaults,
@@ -60,6 +60,7 @@ pub fn server(nodes: &Nodes) -> Properties {
     oauth::properties(context, &context.version(&pool.workload.version), &mut properties);
     topic_defaults(context, &mut properties);
     replication(context, &mut properties);
+    admin_api::close(context, pool, &mut properties);
     telemetry(context, &mut properties);
     let authorizer = if metadata.is_in_zookeeper() { Authorizer::Zookeeper } else { Authorizer::Kraft };
     authorize(context, authorizer, if pool.roles.is_controller { kraft.implied_users() } else { &[] }, &mut properties);

@@ -77,6 +77,18 @@ fn of_broker(own: &Kafka, name: &str, listener: &Listener, all: &mut Peers) {
 /// Returns the settings with which controllers connect to brokers that use ZooKeeper: the listener and authentication of brokers
 /// among themselves, and the user's own properties for it.
 pub fn of_peers(own: &Kafka) -> Peers {
+    // The encoder decrypts the passwords of dynamic configurations in ZooKeeper.
+    of_controllers(own, &["zookeeper.", "password.encoder."], "")
+}
+
+/// Returns the settings with which Self-Balancing, which runs in the active controller, connects to the brokers.
+pub(crate) fn of_balancer(own: &Kafka) -> Peers {
+    // Without this prefix, the brokers' `ssl.*` would change the controllers' own listener.
+    of_controllers(own, &[], &format!("listener.name.{}.", own.inter_broker_listener))
+}
+
+/// Also copies the user's properties with `other_prefixes`. `ssl_prefix` goes before the `ssl.*` that the listener inherits.
+fn of_controllers(own: &Kafka, other_prefixes: &[&str], ssl_prefix: &str) -> Peers {
     let name = &own.inter_broker_listener;
     let Some(listener) = own.listeners.get(name) else { return Peers::default() };
     let (shown, prefix) = (name.to_uppercase(), format!("listener.name.{name}."));
@@ -86,15 +98,27 @@ pub fn of_peers(own: &Kafka) -> Peers {
         .set("listener.security.protocol.map", listener.mapped(&shown))
         .set("inter.broker.listener.name", shown);
     of_broker(own, name, listener, &mut peers);
-    // A listener inherits `ssl.*`. The encoder decrypts the passwords of dynamic configurations in ZooKeeper.
-    let is_theirs = |property: &str| {
-        [prefix.as_str(), "zookeeper.", "password.encoder."].iter().any(|start| property.starts_with(start))
-            || listener.tls.is_some() && property.starts_with("ssl.")
+    let (derived, workload) = (peers.clone(), own.workload());
+    let is_set = |name: &str| {
+        workload.sets(name)
+            || derived.properties.get(name).is_some()
+            || derived.secrets.iter().any(|(other, _)| other == name)
     };
-    for (property, value) in own.config.iter().filter(|(property, _)| is_theirs(property)) {
-        peers.properties.set(property, value);
+    let copied_name = |property: &String| {
+        if listener.tls.is_some() && property.starts_with("ssl.") {
+            return Some(format!("{ssl_prefix}{property}")).filter(|name| name == property || !is_set(name));
+        }
+        other_prefixes
+            .iter()
+            .chain([&prefix.as_str()])
+            .any(|start| property.starts_with(start))
+            .then(|| property.clone())
+    };
+    for (name, value) in own.config.iter().filter_map(|(property, value)| Some((copied_name(property)?, value))) {
+        peers.properties.set(&name, value);
     }
-    let from_secrets = own.config_from_secrets.iter().filter(|(property, _)| is_theirs(property));
-    peers.secrets.extend(from_secrets.map(|(property, at)| (property.clone(), at.clone())));
+    peers
+        .secrets
+        .extend(own.config_from_secrets.iter().filter_map(|(property, at)| Some((copied_name(property)?, at.clone()))));
     peers
 }

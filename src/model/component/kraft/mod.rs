@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::model::component::derived::{
-    budget, hold_for_quorum, install_on_class_path, limit_hook, refuse_derived, statefulset_strategy,
+    admin_api, budget, hold_for_quorum, install_on_class_path, limit_hook, refuse_derived, statefulset_strategy,
 };
 use crate::model::component::{Component, License};
 use crate::model::part::disk::Disk;
@@ -325,16 +325,17 @@ fn properties(context: &Context, controllers: &Controllers, pool: &Pool, role: &
     if let Some(ensemble) = context.facts.ensemble.as_ref().filter(|_| context.facts.metadata.is_copied()) {
         enable_migration(context, &mut properties);
         properties.set("zookeeper.connect", &ensemble.connect);
-        let peers = &context.facts.peers.properties;
-        properties.extend(peers);
-        if let Some(of_brokers) = peers.get(PROTOCOLS) {
-            properties.set(PROTOCOLS, format!("{},{of_brokers}", own.protocols(true)));
-        }
+    }
+    let peers = &context.facts.peers.properties;
+    properties.extend(peers);
+    if let Some(of_brokers) = peers.get(PROTOCOLS) {
+        properties.set(PROTOCOLS, format!("{},{of_brokers}", own.protocols(true)));
     }
     properties.extend(&own.security(true).properties);
     // Controllers place the replicas of new topics, so topic defaults have no effect if only brokers have them.
     topic_defaults(context, &mut properties);
     enterprise(context, &mut properties);
+    admin_api::close(context, pool, &mut properties);
     telemetry(context, &mut properties);
     authorize(context, Authorizer::Kraft, own.implied_users(), &mut properties);
     inherited::properties(context, &mut properties);
