@@ -119,6 +119,9 @@ zookeeper:
       # StorageClass of the disk. Unset: the default class of the cluster. `-`: no class, for PersistentVolumes
       # that you create yourself.
       class: null
+      # The `volumeAttributesClassName` of the PVC, for example for more IOPS. `cpgen apply` changes it without
+      # a restart. If you remove the key, existing PVCs keep their class. It needs Kubernetes 1.34.
+      attributesClass: null
       # Use only PersistentVolumes with these labels.
       selector: {}
       # Labels of the PVC, for example for backups. Like all that belongs to the PVC, Kubernetes does not allow
@@ -138,6 +141,9 @@ zookeeper:
       # StorageClass of the disk. Unset: the default class of the cluster. `-`: no class, for PersistentVolumes
       # that you create yourself.
       class: null
+      # The `volumeAttributesClassName` of the PVC, for example for more IOPS. `cpgen apply` changes it without
+      # a restart. If you remove the key, existing PVCs keep their class. It needs Kubernetes 1.34.
+      attributesClass: null
       # Use only PersistentVolumes with these labels.
       selector: {}
       # Labels of the PVC, for example for backups. Like all that belongs to the PVC, Kubernetes does not allow
@@ -399,6 +405,9 @@ kraft:
       # StorageClass of the disk. Unset: the default class of the cluster. `-`: no class, for PersistentVolumes
       # that you create yourself.
       class: null
+      # The `volumeAttributesClassName` of the PVC, for example for more IOPS. `cpgen apply` changes it without
+      # a restart. If you remove the key, existing PVCs keep their class. It needs Kubernetes 1.34.
+      attributesClass: null
       # Use only PersistentVolumes with these labels.
       selector: {}
       # Labels of the PVC, for example for backups. Like all that belongs to the PVC, Kubernetes does not allow
@@ -629,6 +638,9 @@ kafka:
       # StorageClass of the disk. Unset: the default class of the cluster. `-`: no class, for PersistentVolumes
       # that you create yourself.
       class: null
+      # The `volumeAttributesClassName` of the PVC, for example for more IOPS. `cpgen apply` changes it without
+      # a restart. If you remove the key, existing PVCs keep their class. It needs Kubernetes 1.34.
+      attributesClass: null
       # Use only PersistentVolumes with these labels.
       selector: {}
       # Labels of the PVC, for example for backups. Like all that belongs to the PVC, Kubernetes does not allow
@@ -1576,6 +1588,9 @@ ksql:
       # StorageClass of the disk. Unset: the default class of the cluster. `-`: no class, for PersistentVolumes
       # that you create yourself.
       class: null
+      # The `volumeAttributesClassName` of the PVC, for example for more IOPS. `cpgen apply` changes it without
+      # a restart. If you remove the key, existing PVCs keep their class. It needs Kubernetes 1.34.
+      attributesClass: null
       # Use only PersistentVolumes with these labels.
       selector: {}
       # Labels of the PVC, for example for backups. Like all that belongs to the PVC, Kubernetes does not allow
@@ -1802,6 +1817,9 @@ controlCenter:
       # StorageClass of the disk. Unset: the default class of the cluster. `-`: no class, for PersistentVolumes
       # that you create yourself.
       class: null
+      # The `volumeAttributesClassName` of the PVC, for example for more IOPS. `cpgen apply` changes it without
+      # a restart. If you remove the key, existing PVCs keep their class. It needs Kubernetes 1.34.
+      attributesClass: null
       # Use only PersistentVolumes with these labels.
       selector: {}
       # Labels of the PVC, for example for backups. Like all that belongs to the PVC, Kubernetes does not allow
@@ -1821,6 +1839,9 @@ controlCenter:
       # StorageClass of the disk. Unset: the default class of the cluster. `-`: no class, for PersistentVolumes
       # that you create yourself.
       class: null
+      # The `volumeAttributesClassName` of the PVC, for example for more IOPS. `cpgen apply` changes it without
+      # a restart. If you remove the key, existing PVCs keep their class. It needs Kubernetes 1.34.
+      attributesClass: null
       # Use only PersistentVolumes with these labels.
       selector: {}
       # Labels of the PVC, for example for backups. Like all that belongs to the PVC, Kubernetes does not allow
@@ -2254,6 +2275,10 @@ monitoring:
   podMonitors:
     # Labels by which your Prometheus selects PodMonitors: `release: prometheus`.
     labels: {}
+    # Time between two scrapes. Unset or 0: that of your Prometheus.
+    intervalSeconds: null
+    # Time limit of one scrape, at most the interval. Unset or 0: that of your Prometheus.
+    timeoutSeconds: null
   # The alerts.
   alerts:
     # Labels by which your Prometheus selects PrometheusRules: `release: prometheus`.

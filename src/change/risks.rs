@@ -123,6 +123,7 @@ pub struct RiskName(Cow<'static, str>);
 
 impl RiskName {
     pub const ABANDONED_PLAN: RiskName = RiskName::known("abandoned-plan");
+    pub const CLIENT_LOGIN: RiskName = RiskName::known("client-login");
     pub const DELETE_PVC: RiskName = RiskName::known("delete-pvc");
     pub const FOREIGN_OBJECT: RiskName = RiskName::known("foreign-object");
     pub const LEFTOVER_JOB: RiskName = RiskName::known("leftover-job");
@@ -196,9 +197,10 @@ pub fn is_avoidable(name: &str) -> bool {
     matches!(class(name), Some(Class::Avoidable | Class::PartlyAvoidable))
 }
 
-/// Iterates over the risks that fail a plan, unless it is made with their names.
+/// Iterates over the risks that can fail a plan, unless it is made with their names.
 pub fn unplannable() -> impl Iterator<Item = &'static str> {
-    let rows = REGISTRY.iter().filter(|(class, _)| matches!(class, Class::Fatal | Class::Avoidable));
+    let rows =
+        REGISTRY.iter().filter(|(class, _)| matches!(class, Class::Fatal | Class::Avoidable | Class::PartlyAvoidable));
     rows.flat_map(|(_, names)| names.iter().copied())
 }
 

@@ -5,9 +5,12 @@ use std::borrow::Cow;
 use kube_verdict::source::Source;
 use kube_verdict::yaml;
 
+use crate::model::part::logging::RELOADED_LOG4J;
+
 /// Returns a YAML, XML or properties file without its comments. Any other file, and one that is malformed, stays as it is.
 pub(super) fn content<'a>(name: &str, text: &'a str) -> Cow<'a, str> {
     let bare = match name.rsplit_once('.') {
+        Some(("log4j2", "properties")) if text.starts_with(RELOADED_LOG4J) => Some(RELOADED_LOG4J.to_owned()),
         Some((_, "yaml" | "yml")) => documents(text),
         Some((_, "xml")) => elements(text),
         Some((_, "properties")) => properties(text),

@@ -8,6 +8,7 @@ use serde_json::{Map, Value, json};
 
 use super::component::monitoring::Scrape;
 use super::component::{COMPONENTS, kafka, kraft, monitoring};
+use super::part::format::Seconds;
 use super::resolved::{
     Context, Instance, METRICS, STATEFUL_SET, TemplateObject, check_keys, check_labels, platform_labels,
 };
@@ -36,10 +37,14 @@ pub fn resolve(context: &Context, instances: &[Instance], findings: &mut Finding
         let jobs = JOBS.iter().map(|(component, job)| json!({ "component": component, "job": job })).collect();
         let cluster =
             |(component, label): &(&str, &str)| json!({ "pattern": format!("{component};(.+)"), "label": label });
+        let duration =
+            |seconds: Option<Seconds>| json!(seconds.filter(|one| one.0 > 0).map(|one| format!("{}s", one.0)));
         let fields = [
             ("platform", name.as_str().into()),
             ("environment", title.as_str().into()),
             ("jobs", jobs),
+            ("interval", duration(own.pod_monitors.interval_seconds)),
+            ("scrapeTimeout", duration(own.pod_monitors.timeout_seconds)),
             ("clusters", CLUSTERS.iter().map(cluster).collect()),
         ];
         objects.push(object(context, "podmonitor.yaml", name.clone(), &own.pod_monitors.labels, fields));
@@ -184,6 +189,19 @@ fn check(context: &Context, findings: &mut Findings) {
         ("dashboards", &own.dashboards.labels),
     ] {
         check_labels(context, &["monitoring", section, "labels"], labels, findings);
+    }
+    if let (Some(Seconds(interval @ 1..)), Some(Seconds(timeout))) =
+        (own.pod_monitors.interval_seconds, own.pod_monitors.timeout_seconds)
+        && timeout > interval
+    {
+        let sentence = "the Prometheus Operator ignores a PodMonitor whose timeout is longer than its interval";
+        context.error(
+            findings,
+            "scrape-timeout",
+            &["monitoring", "podMonitors", "timeoutSeconds"],
+            sentence,
+            format!("write at most {interval}"),
+        );
     }
     check_keys(context, &["monitoring", "dashboards", "annotations"], &own.dashboards.annotations, findings);
     for (name, percent) in own.objectives.all().into_iter().filter(|(_, percent)| !(0.0..100.0).contains(percent)) {

@@ -66,6 +66,7 @@ pub const SYNONYMS: &[(&str, &str)] = &[
     ("storageClassName", "class"),
     ("tolerations", "placement.tolerations"),
     ("topologySpreadConstraints", "placement.zones"),
+    ("volumeAttributesClassName", "attributesClass"),
     ("volumeClaimTemplates", "storage"),
     ("volumeMounts", "volumes"),
 ];

@@ -295,6 +295,23 @@ impl<'v> Job<'v> {
 pub struct Pvc<'v>(pub &'v Value);
 
 impl<'v> Pvc<'v> {
+    pub fn storage_class(self) -> Option<&'v str> {
+        self.0["spec"]["storageClassName"].as_str()
+    }
+
+    pub fn attributes_class(self) -> Option<&'v str> {
+        self.0["spec"]["volumeAttributesClassName"].as_str()
+    }
+
+    /// Returns `Pending`, `InProgress` or `Infeasible` while the volume lacks its VolumeAttributesClass.
+    pub fn modification(self) -> Option<&'v str> {
+        let (status, wanted) = (&self.0["status"], self.attributes_class()?);
+        let attempt =
+            Some(&status["modifyVolumeStatus"]).filter(|attempt| attempt["targetVolumeAttributesClassName"] == wanted);
+        (status["currentVolumeAttributesClassName"] != wanted)
+            .then(|| attempt.map_or("Pending", |attempt| text(attempt, "/status")))
+    }
+
     pub fn requested_size(self) -> &'v str {
         text(self.0, "/spec/resources/requests/storage")
     }

@@ -6,6 +6,7 @@ use kube_verdict::source::Findings;
 use kube_verdict::text::Quantity;
 use serde_json::{Value, json};
 
+use super::NO_WAY_IN_PLACE;
 use super::edge::{Transition, impossible, of_id};
 use super::edit::overlay;
 use super::format::Action;
@@ -96,27 +97,36 @@ fn refused(outcome: &Outcome) -> Findings {
 /// Returns the action that lets the PVCs of `pods` follow their template, if they have to.
 fn patch(set: &diff::Object, old: &Value, new: &Value, pods: &[String]) -> Result<Option<Action>, Findings> {
     let claim = new["metadata"]["name"].as_str().unwrap_or_default();
-    let is_of_brokers = set.stored["metadata"]["labels"]["app.kubernetes.io/name"] == "kafka";
-    let refuse = |what: String| {
-        let fix = match is_of_brokers {
-            true => {
-                "keep it here, add a pool with the new disks to `kafka.pools`, and set these `replicas` to 0: the plan moves the data"
-            }
-            false => "keep it",
-        };
-        impossible(&set.id, format!("the PVCs `{claim}` exist, and {what}"), fix)
-    };
+    let patch = pvc_patch(old, new).map_err(|sentence| impossible(&set.id, sentence, NO_WAY_IN_PLACE))?;
+    Ok(patch.map(|patch| Action::PatchPvcs { names: pods.iter().map(|pod| format!("{claim}-{pod}")).collect(), patch }))
+}
+
+/// Returns the patch that takes PVCs from one claim template to another, or why there is none.
+///
+/// Only the cluster knows the class of PVCs whose template has named none. The API server takes the patch with that name only if
+/// it changes nothing.
+pub(super) fn pvc_patch(old: &Value, new: &Value) -> Result<Option<Value>, String> {
+    const CLASS: &str = "storageClassName";
+    const ATTRIBUTES_CLASS: &str = "volumeAttributesClassName";
+    let refusal =
+        |what: &str| format!("the PVCs `{}` exist, and {what}", new["metadata"]["name"].as_str().unwrap_or_default());
     let size = |claim: &Value| Quantity::parse(claim["spec"]["resources"]["requests"]["storage"].as_str()?);
     if size(new) < size(old) {
-        return Err(refuse("Kubernetes cannot shrink them".to_owned()));
+        return Err(refusal("Kubernetes cannot shrink them"));
     }
     let parts = |claim: &Value| {
         let of = |key: &str| Some(claim["metadata"][key].clone()).filter(Value::is_object).unwrap_or(json!({}));
-        json!({ "metadata": { "labels": of("labels"), "annotations": of("annotations") }, "spec": claim["spec"] })
+        let mut spec = claim["spec"].as_object().cloned().unwrap_or_default();
+        // PVCs keep a class that their template no longer names.
+        spec.retain(|field, _| ![CLASS, ATTRIBUTES_CLASS].contains(&field.as_str()) || new["spec"][field].is_string());
+        json!({ "metadata": { "labels": of("labels"), "annotations": of("annotations") }, "spec": spec })
     };
-    let Some(patch) = overlay(&parts(old), &parts(new)) else { return Ok(None) };
-    if let Some(field) = patch["spec"].as_object().and_then(|spec| spec.keys().find(|field| *field != "resources")) {
-        return Err(refuse(format!("their `{field}` is immutable")));
+    let patch = overlay(&parts(old), &parts(new));
+    let may_differ = |field: &str| {
+        ["resources", ATTRIBUTES_CLASS].contains(&field) || field == CLASS && old["spec"][CLASS].is_null()
+    };
+    match patch.as_ref().and_then(|patch| patch["spec"].as_object()?.keys().find(|field| !may_differ(field))) {
+        Some(field) => Err(refusal(&format!("their `{field}` is immutable"))),
+        None => Ok(patch),
     }
-    Ok(Some(Action::PatchPvcs { names: pods.iter().map(|pod| format!("{claim}-{pod}")).collect(), patch }))
 }

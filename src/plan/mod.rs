@@ -49,6 +49,9 @@ pub(crate) use takeover::{bitnami, chart_objects, cp_helm_charts};
 
 /// The rule of changes that no plan can make.
 const UNPLANNABLE: &str = "cannot-plan";
+/// The help for a disk that no plan can replace.
+pub(crate) const NO_WAY_IN_PLACE: &str =
+    "keep this disk as it is: there is no way in place, only a second platform that you fill with `mirrors`";
 
 /// What all plans need beside values.
 #[derive(Clone, Copy)]

@@ -7,6 +7,12 @@ spec:
       cpgen.dev/platform: {{ object.platform }}
   podMetricsEndpoints:
     - port: metrics
+{% if object.interval %}
+      interval: {{ object.interval }}
+{% endif %}
+{% if object.scrapeTimeout %}
+      scrapeTimeout: {{ object.scrapeTimeout }}
+{% endif %}
       # The labels are those that Confluent's dashboards expect.
       relabelings:
         - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_name]

@@ -8,6 +8,7 @@ mod company;
 mod deadline;
 mod downgrades;
 mod drift;
+mod edits;
 mod failures;
 mod histories;
 mod interference;

@@ -237,3 +237,15 @@ fn dashboards_of_two_namespaces_are_two_files() {
         assert_ne!(objects.file("cp-dashboard-kafka", &format!("{namespace}_cp-kafka.json")), "");
     }
 }
+
+#[test]
+fn the_pod_monitor_has_the_interval_and_the_timeout_of_the_values() {
+    for (settings, expected) in [
+        (json!({ "intervalSeconds": 60, "timeoutSeconds": 45 }), json!(["60s", "45s"])),
+        (json!({ "intervalSeconds": 0 }), json!([null, null])),
+    ] {
+        let objects = Objects::of(&json!({ "monitoring": { "enabled": true, "podMonitors": settings } }));
+        let endpoint = &objects.get("PodMonitor", "cp")["spec"]["podMetricsEndpoints"][0];
+        assert_eq!(json!([endpoint["interval"], endpoint["scrapeTimeout"]]), expected);
+    }
+}

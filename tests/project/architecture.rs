@@ -23,7 +23,7 @@ const CPGEN: Table = &[
     ("passwords", &["values"]),
     ("model", &["values", "passwords", "monitoring", "renamed"]),
     ("render", &["model", "reach", "renamed"]),
-    ("manifest", &["render"]),
+    ("manifest", &["model", "render"]),
     ("check", &["manifest"]),
     ("pipeline", &["values", "passwords", "renamed", "model", "render", "manifest", "check"]),
     ("change", &["values", "passwords", "model"]),

@@ -73,6 +73,9 @@ fn disks() -> Vec<Case> {
         add("annotations", json!({ "annotations": { "own": "yes" } }), Value::Null, |i, d| {
             i.claim(d)["metadata"]["annotations"] == json!({ "own": "yes" })
         });
+        add("attributesClass", json!({ "attributesClass": "fast" }), Value::Null, |i, d| {
+            i.claim(d)["spec"]["volumeAttributesClassName"] == "fast"
+        });
         add("accessMode", json!({ "accessMode": "ReadWriteOncePod" }), Value::Null, |i, d| {
             i.claim(d)["spec"]["accessModes"] == json!(["ReadWriteOncePod"])
         });

@@ -26,6 +26,7 @@ mod images;
 mod incidents;
 mod infrastructure;
 mod judging;
+mod logging;
 mod migrating;
 mod minimal_plans;
 mod mistakes;
@@ -159,6 +160,7 @@ pub const CASES: &[&[Case]] = &[
     nodes::CASES,
     minimal_plans::CASES,
     operating::CASES,
+    logging::CASES,
     roller::CASES,
     answers::CASES,
     approval::CASES,

@@ -226,7 +226,7 @@ fn rolls_one_at_a_time(stand: &mut Stand) -> Result<String> {
     let rolled = on_each(&all, |profile, platform| {
         let quorum = quorum(profile);
         let timeline = Timeline::start(cluster, &platform.namespace)?;
-        let change = format!("{quorum}.logging.level=WARN,kafka.logging.level=WARN");
+        let change = format!("{quorum}.podAnnotations.roll=1,kafka.podAnnotations.roll=1");
         let changed = platform.with(&["--set", &change]);
         changed.apply(cluster)?;
         changed.wait(cluster, SOON)?;

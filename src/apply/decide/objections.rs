@@ -312,6 +312,7 @@ fn with_planned_images(live: &Value, situation: &Situation) -> Value {
 fn action_objections(action: &Action, situation: &Situation) -> Result<Vec<Objection>> {
     let Situation { stage, inventory, replacements, .. } = situation;
     match action {
+        Action::PatchPvcs { names, patch } => pvcs::check_class(names, patch, inventory.snapshot).map(|()| Vec::new()),
         Action::TakeOver { objects, revisions } => {
             let has_changed = |name: &&ObjectRef| {
                 let is_same = |live: &Value| {

@@ -12,14 +12,15 @@ use kube_verdict::pod::items;
 use serde_json::{Value, json};
 
 use super::Step;
-use crate::apply::listed;
 use crate::apply::look::Snapshot;
 use crate::apply::look::inventory::{claims_by_pod, is_node_set, is_of_nodes, is_workload, label, values_of};
+use crate::apply::{Error, Result, listed};
 use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
 use crate::cluster::ObjectRef;
 use crate::manifest::{Object, labels_at, selects};
 use crate::model::resolved::PLATFORM_LABEL;
+use crate::observe::live::Pvc;
 use crate::observe::pod;
 use crate::observe::rollout::pods_of;
 
@@ -121,4 +122,17 @@ pub fn orphaned(snapshot: &Snapshot, wanted: &[Object]) -> Option<Objection> {
         let advice = "instead: install with the numbers of nodes and the disks that ran before, and then apply these values";
         Objection::new(RiskName::ORPHANED_PVC, text).with_advice(advice)
     })
+}
+
+/// Fails if a patch names another StorageClass than one of these PVCs has.
+pub fn check_class(names: &[String], patch: &Value, snapshot: &Snapshot) -> Result<()> {
+    let Some(wanted) = Pvc(patch).storage_class() else { return Ok(()) };
+    let patched = snapshot.claims.iter().filter(|claim| names.iter().any(|name| name == pod::name(claim)));
+    let mut classes = patched.map(|claim| (pod::name(claim), Pvc(claim).storage_class().unwrap_or_default()));
+    let Some((name, class)) = classes.find(|(_, class)| *class != wanted) else { return Ok(()) };
+    let class = if class.is_empty() { "-" } else { class };
+    Err(Error::Stopped(format!(
+        "pvc/{name} has the StorageClass `{class}`, which cannot change; name that class or none. A broker can get another class \
+         with a new disk in place of this one, and for other pods there is no way in place"
+    )))
 }

@@ -29,7 +29,7 @@ use super::{Error, Result, listed, shortened};
 use crate::cluster::{self, ApplyMode, Attempt, Cascade, ErrorKind, ObjectRef, Patch, references};
 use crate::manifest::runs_on_change;
 use crate::observe::history::Outcome;
-use crate::observe::live::{Job, uid};
+use crate::observe::live::{Job, Pvc, uid};
 use crate::observe::roll::{hold, stopped};
 use crate::plan::overlay;
 use roll::Rolling;
@@ -161,6 +161,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::PatchPvcs(names, patch) => {
                 names.iter().try_for_each(|name| self.patch_pvc(name, patch))?;
                 waiter.for_pvcs(names)?;
+                Pvc(patch).attributes_class().map_or(Ok(()), |class| waiter.for_attributes(names, class))?;
             }
             Step::Mark(patches) => {
                 for (name, patch) in patches {

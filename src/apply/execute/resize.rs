@@ -1,4 +1,4 @@
-//! Grows PVCs, and waits for their volumes.
+//! Patches PVCs, and waits for their volumes.
 
 use kube_verdict::text::Quantity;
 use serde_json::Value;
@@ -30,13 +30,13 @@ impl Executor<'_, '_, '_> {
             let mut needed = patch.clone();
             if Quantity::parse(Pvc(&claim).requested_size()) >= size
                 && !corrects_request
-                && let Some(fields) = needed.as_object_mut()
+                && let Some(fields) = needed.get_mut("spec").and_then(Value::as_object_mut)
             {
-                fields.shift_remove("spec");
+                fields.shift_remove("resources");
             }
             session.confirm_lock()?;
             cluster.kubectl.patch(&cluster.namespace, name, &Patch::Merge(needed)).map_err(|mut error| {
-                if matches!(error.kind, ErrorKind::Forbidden | ErrorKind::Invalid) {
+                if size.is_some() && matches!(error.kind, ErrorKind::Forbidden | ErrorKind::Invalid) {
                     error.message =
                         format!("{error}. If that cannot be changed, apply the earlier size. {}", resize::NEW_POOL);
                 }
@@ -47,6 +47,38 @@ impl Executor<'_, '_, '_> {
 }
 
 impl Waiter<'_> {
+    /// Waits until the volumes of PVCs have a VolumeAttributesClass.
+    pub fn for_attributes(&self, names: &[ObjectRef], class: &str) -> Result<()> {
+        let Session { cluster, console, .. } = self.session;
+        self.until(None, |turn| {
+            let mut open = 0;
+            for claim in cluster.get(names)? {
+                let (name, pvc) = (format!("pvc/{}", ObjectRef::of(&claim).name), Pvc(&claim));
+                let refusal = |reason: &str| {
+                    Err(Error::Stopped(format!("{name} does not get the VolumeAttributesClass {class}: {reason}")))
+                };
+                let cause = match pvc.modification() {
+                    _ if pvc.attributes_class().is_none() => {
+                        return refusal("the API server has dropped the field, as it does before 1.34");
+                    }
+                    Some("Infeasible") => {
+                        return refusal("the driver refuses it; see the PVC's events, and apply another class");
+                    }
+                    Some("Pending") => "the class has to exist, and the driver has to support it",
+                    _ => "",
+                };
+                let (text, is_complete) = (format!("attributes of {class}"), pvc.modification().is_none());
+                console.show(
+                    &name,
+                    &Rollout { done: u64::from(is_complete), total: 1, text, is_complete, has_failed: false },
+                    cause,
+                );
+                open += usize::from(!is_complete);
+            }
+            Ok(polled(open, turn))
+        })
+    }
+
     /// Waits until the volumes of PVCs are as large as requested, or until more waiting would not help.
     pub fn for_pvcs(&self, names: &[ObjectRef]) -> Result<()> {
         let Session { cluster, console, .. } = self.session;

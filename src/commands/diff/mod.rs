@@ -45,6 +45,7 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
             .messages
             .push_str(&format!("note: `accept.{}` accepts nothing that this comparison finds\n", visible(key)));
     }
+    report::drop_reloaded_logging(&mut diff);
     if args.output != DiffFormat::Json {
         report::put_machinery_last(&mut diff);
     }

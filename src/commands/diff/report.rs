@@ -11,8 +11,20 @@ use crate::apply::decide::Stages;
 use crate::change::SECTIONS;
 use crate::emit::report::DiffFormat;
 use crate::manifest::component_label;
+use crate::model::part::logging::RELOADED_LOG4J;
 use crate::plan::format::{Rollback, Stage};
 use crate::plan::visible_lines;
+
+/// Removes the warning that nothing tells a server of a new file, if that is the logging which it rereads.
+pub fn drop_reloaded_logging(diff: &mut Diff) {
+    let changes_logging = |outcome: &&Outcome| {
+        let [old, new] =
+            [&outcome.old, &outcome.new].map(|map| map.as_ref()?.stored["data"]["log4j2.properties"].as_str());
+        outcome.changes.len() == 1 && old != new && old.is_some_and(|text| text.starts_with(RELOADED_LOG4J))
+    };
+    let reread: HashSet<&Id> = diff.outcomes.iter().filter(changes_logging).map(|outcome| &outcome.id).collect();
+    diff.stale.retain(|stale| stale.keeps_old || !reread.contains(&stale.config));
+}
 
 /// Each change of a topic renames a Job and changes checksums. Those objects come last, and that their pods read the new files
 /// goes without saying.

@@ -11,7 +11,7 @@ use super::derived::{
     program_workload, refuse_state,
 };
 use super::{Component, License};
-use crate::model::part::format::Port;
+use crate::model::part::format::{Port, Seconds};
 use crate::model::part::lines::Feature;
 use crate::model::part::resources::Resources;
 use crate::model::part::workload::Exporter;
@@ -49,12 +49,16 @@ pub enum Scrape {
     Annotations,
 }
 
-/// Labels of an object.
+/// The settings of the PodMonitor.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Labelled {
     /// Labels by which your Prometheus selects PodMonitors: `release: prometheus`.
     pub labels: IndexMap<String, String>,
+    /// Time between two scrapes. Unset or 0: that of your Prometheus.
+    pub interval_seconds: Option<Seconds>,
+    /// Time limit of one scrape, at most the interval. Unset or 0: that of your Prometheus.
+    pub timeout_seconds: Option<Seconds>,
 }
 
 /// The alerts of a platform.

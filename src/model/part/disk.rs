@@ -14,6 +14,9 @@ pub struct Disk {
     /// StorageClass of the disk. Unset: the default class of the cluster. `-`: no class, for PersistentVolumes that you
     /// create yourself.
     pub class: Option<String>,
+    /// The `volumeAttributesClassName` of the PVC, for example for more IOPS. `cpgen apply` changes it without a restart.
+    /// If you remove the key, existing PVCs keep their class. It needs Kubernetes 1.34.
+    pub attributes_class: Option<String>,
     /// Use only PersistentVolumes with these labels.
     pub selector: IndexMap<String, String>,
     /// Labels of the PVC, for example for backups. Like all that belongs to the PVC, Kubernetes does not allow a
@@ -41,6 +44,7 @@ impl Default for Disk {
         Disk {
             size: Bytes("10Gi".into()),
             class: None,
+            attributes_class: None,
             selector: IndexMap::new(),
             labels: IndexMap::new(),
             annotations: IndexMap::new(),

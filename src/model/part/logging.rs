@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::resolved::Properties;
 
-/// Log levels. All logs go to standard output.
+/// Log levels. All logs go to standard output. From 8.0 on, brokers and controllers take a change without a restart.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Logging {
@@ -69,6 +69,9 @@ impl Default for Logging {
         Logging { level: Level::Info, loggers: IndexMap::new(), format: LogFormat::Text, log4j: None }
     }
 }
+
+/// How a file of Log4j 2 begins that the server reads again when it changes. The checksum of pods leaves the rest out.
+pub(crate) const RELOADED_LOG4J: &str = "name=cpgen-reloaded\nmonitorInterval=5\n";
 
 const TEXT: &str = "[%d] %p %m (%c)%n";
 

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::ALLOWED_URLS;
 use super::env_order::in_order_of_use;
-use crate::model::part::logging::Logging;
+use crate::model::part::logging::{Logging, RELOADED_LOG4J};
 use crate::model::part::probe::Probe;
 use crate::model::part::resources::HeapRule;
 use crate::model::part::workload::Workload;
@@ -88,6 +88,12 @@ impl Java {
     /// The file name of the logging configuration.
     pub fn log4j_file(self) -> &'static str {
         if self.log4j2 { "log4j2.properties" } else { "log4j.properties" }
+    }
+
+    /// Like [`Java::log4j`]. A change of it restarts no pod, unless the file is the user's or for Log4j 1.
+    pub(crate) fn reloaded_log4j(self, logging: &Logging) -> String {
+        let start = if self.log4j2 && logging.log4j.is_none() { RELOADED_LOG4J } else { "" };
+        start.to_owned() + &self.log4j(logging)
     }
 
     /// The logging configuration.

@@ -94,6 +94,9 @@ impl Volumes {
             Some("-") => drop(spec.insert("storageClassName".into(), "".into())),
             Some(class) => drop(spec.insert("storageClassName".into(), class.into())),
         }
+        spec.extend(
+            disk.attributes_class.as_deref().map(|class| ("volumeAttributesClassName".to_owned(), class.into())),
+        );
         if !disk.selector.is_empty() {
             spec.insert("selector".into(), json!({ "matchLabels": disk.selector }));
         }

@@ -7,6 +7,7 @@ use kube_verdict::diff::Risk;
 use kube_verdict::source::Findings;
 
 use super::authorization;
+use crate::change::risks::RiskName;
 use crate::model::Values;
 use crate::model::binding::bound_users;
 use crate::model::part::listener::Listener;
@@ -35,12 +36,16 @@ pub(in crate::plan) fn serves(old: &Listener, new: &Listener) -> bool {
         one.mechanisms().into_iter().map(users).collect::<Vec<_>>()
     };
     let issuer = |one: &Listener| one.oauth().map(|oauth| (oauth.issuer.clone(), oauth.audience.clone()));
-    old.port == new.port
+    has_same_addresses(old, new)
         && old.protocol() == new.protocol()
         && old.exposed_protocol() == new.exposed_protocol()
         && logins(old).iter().all(|login| logins(new).contains(login))
         && (old.oauth().is_none() || issuer(old) == issuer(new))
         && (old.needs_certificate() || !new.needs_certificate())
+}
+
+fn has_same_addresses(old: &Listener, new: &Listener) -> bool {
+    old.port == new.port
         && hosts(old) == hosts(new)
         && node_ports(old) == node_ports(new)
         && old.expose.first_port() == new.expose.first_port()
@@ -62,11 +67,25 @@ fn clash(one: &Listener, other: &Listener) -> bool {
         || first(one) == first(other) && hosts(one).zip(hosts(other)).is_some_and(|(one, other)| one.0 == other.0)
 }
 
+/// True if only the login or the TLS of a listener with host names changes, and the platform itself does not use it.
+fn only_cuts_off_outsiders(name: &str, draft: &Draft) -> bool {
+    let sides = [&draft.now.values.kafka, &draft.target.values.kafka];
+    let [Some(old), Some(new)] = sides.map(|kafka| kafka.listeners.get(name)) else { return false };
+    let is_used = sides.iter().any(|kafka| kafka.inter_broker_listener == name || kafka.client_listener == name);
+    hosts(new).is_some() && has_same_addresses(old, new) && !serves(old, new) && !is_used
+}
+
+/// True if a listener changes with the remaining values, where the risk for its clients stays open.
+fn changes_at_once(name: &str, draft: &Draft) -> bool {
+    RiskName::CLIENT_LOGIN.is_among(draft.request.accepted) && only_cuts_off_outsiders(name, draft)
+}
+
 pub(in crate::plan) fn stages(draft: &mut Draft) -> Result<(), Findings> {
     let (start, target, _) = draft.sides();
     let (old, new) = (&start.values.kafka, &target.values.kafka);
-    let is_retired =
-        |(name, listener): &(&String, &Listener)| !new.listeners.get(*name).is_some_and(|one| serves(listener, one));
+    let is_retired = |(name, listener): &(&String, &Listener)| {
+        !new.listeners.get(*name).is_some_and(|one| serves(listener, one)) && !changes_at_once(name, draft)
+    };
     let retired: Vec<String> = old.listeners.iter().filter(is_retired).map(|(name, _)| name.clone()).collect();
     let uses_new =
         [&new.inter_broker_listener, &new.client_listener].iter().any(|name| !old.listeners.contains_key(*name));
@@ -141,6 +160,10 @@ fn add(draft: &mut Draft, retired: &[String]) -> Result<Vec<(String, String)>, F
             let sentence =
                 "clients outside need the old and the new listener at the same time, and a host leads to only one";
             let fix = "give the new listener another name, port and hosts: the plan removes the old one when its clients have moved";
+            if only_cuts_off_outsiders(name, draft) {
+                let fix = format!("{fix}. Or `--accept client-login` changes it in one roll, and cuts its clients off");
+                return Err(draft.refuse("client-login", &below(&LISTENERS, &[name]), sentence, fix));
+            }
             return Err(draft.refuse(UNPLANNABLE, &below(&LISTENERS, &[name]), sentence, fix));
         }
         let (other, port) = (free.name(name), free.port());
@@ -241,7 +264,8 @@ fn replace(draft: &mut Draft, retired: &[String]) -> Result<(), Findings> {
     }
     let (now, target, mut next) = draft.sides();
     let wanted = &target.values.kafka.listeners;
-    retired.iter().chain(wanted.keys()).for_each(|name| copy(&now, &mut next, &target.side, name, name));
+    let others = wanted.keys().filter(|name| !changes_at_once(name, draft));
+    retired.iter().chain(others).for_each(|name| copy(&now, &mut next, &target.side, name, name));
     if let Some(listeners) = next.map(&LISTENERS) {
         listeners.sort_by_cached_key(|name, _| wanted.get_index_of(name).unwrap_or(usize::MAX));
     }

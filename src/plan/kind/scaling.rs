@@ -11,7 +11,7 @@ use crate::model::resolved::{Pool, SELF_BALANCING};
 use crate::model::task::{Leaving, Task};
 use crate::plan::draft::{Draft, State, Style};
 use crate::plan::step::{Back, Step, Way};
-use crate::plan::{Request, Side, UNPLANNABLE, Written};
+use crate::plan::{NO_WAY_IN_PLACE, Request, Side, UNPLANNABLE, Written};
 
 const REBALANCE: [&str; 2] = ["kafka", "rebalance"];
 
@@ -154,7 +154,7 @@ pub(in crate::plan) fn remove(draft: &mut Draft) -> Result<(), Findings> {
         let metadata = old.nodes.first().and_then(|node| leaving.disks.get(&node.id)?.first());
         if metadata.is_some() && metadata == old.log_dirs().first() {
             let sentence = "the first disk of a combined node has the metadata, which is its vote in the quorum";
-            return Err(draft.refuse(UNPLANNABLE, &old.path(&["storage"]), sentence, "keep the first disk"));
+            return Err(draft.refuse(UNPLANNABLE, &old.path(&["storage"]), sentence, NO_WAY_IN_PLACE));
         }
     }
     let about = format!(

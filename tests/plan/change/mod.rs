@@ -1,6 +1,7 @@
 //! `cpgen plan change`: the stages between any two values files.
 
 mod harm;
+mod helps;
 mod images;
 mod replication;
 
@@ -115,8 +116,6 @@ fn what_has_no_safe_way_is_an_error_with_an_alternative() {
     for (new, words) in [
         ("kraft: { clusterId: MkU3OEVBNTcwNTJENDM2Qg }", "error[cluster-id]"),
         ("name: other", "with `mirrors`"),
-        ("kafka: { storage: { disk0: { size: 1Gi } } }", "add a pool with the new disks"),
-        ("kafka: { storage: { disk0: { class: other } } }", "`storageClassName` is immutable"),
         ("platform: { version: 7.9.2, metadata: kraft }", "--accept version-order"),
     ] {
         let (folder, run) = plan("{}", new, &[]);

@@ -124,6 +124,14 @@ impl World {
                 } else {
                     claim["status"] = json!({ "phase": "Bound", "capacity": requests });
                 }
+                match object["spec"]["volumeAttributesClassName"].as_str() {
+                    Some(class @ "infeasible") => {
+                        claim["status"]["modifyVolumeStatus"] =
+                            json!({ "targetVolumeAttributesClassName": class, "status": "Infeasible" });
+                    }
+                    Some(class) => claim["status"]["currentVolumeAttributesClassName"] = class.into(),
+                    None => {}
+                }
                 self.objects.insert(ObjectRef::of(object), claim);
             }
             _ => {}

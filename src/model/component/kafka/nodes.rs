@@ -184,7 +184,7 @@ impl<'a> Nodes<'a> {
             .file("functions.sh", "part/functions.sh")
             .file("fallback.sh", "part/fallback.sh")
             .file("node.sh", "part/node.sh")
-            .text(plan.java.log4j_file(), plan.java.log4j(&logging));
+            .text(plan.java.log4j_file(), plan.java.reloaded_log4j(&logging));
         properties::overrides(self, &mut config);
         oauth::add_files(context, instance, &mut config);
         let mut live = Files::default();

@@ -262,7 +262,7 @@ fn controller(
         .file("functions.sh", "part/functions.sh")
         .file("fallback.sh", "part/fallback.sh")
         .file("node.sh", "part/node.sh")
-        .text(plan.java.log4j_file(), plan.java.log4j(&workload.logging));
+        .text(plan.java.log4j_file(), plan.java.reloaded_log4j(&workload.logging));
     for (name, disk) in &pool.storage {
         instance.storage.disk(name, &Pool::mount_path(name), disk);
     }
