@@ -35,7 +35,12 @@ reapply() {
 }
 
 # Runs the calls of kubectl that the fix of the finding quotes.
-follow() { grep -o '`kubectl [^`]*' fix | cut -c 2- | bash -e; }
+follow() {
+  local command
+  grep -o '`kubectl [^`]*' fix | cut -c 2- | bash -e || ! grep -q '`kubectl ' fix
+  command=$(grep -o 'cpgen restart [^`]*--replace-disk[^`]*' fix) || return 0
+  $command --yes --accept "$($command --yes 2>&1 | sed -n 's/.*pass --accept //p')"
+}
 
 # runbook HEADING: prints the commands below it.
 runbook() { sed -n "/^## $1/,/^\`\`\`\$/p" "$runbooks" | sed '1,/^```/d; $d'; }

@@ -1,6 +1,6 @@
 //! What the user has been shown, and what of it is accepted.
 //!
-//! `--accept NAME` covers every objection with that name. A key in the values covers one objection, and an answer those that were
+//! `--accept NAME` covers every objection with that name, except `replace-disk`. A key in the values covers one objection, and an answer those that were
 //! shown before its question.
 
 use std::collections::BTreeSet;
@@ -69,7 +69,16 @@ impl<'a> Approval<'a> {
     }
 
     fn is_accepted(&self, objection: &Objection) -> bool {
-        objection.risk.is_among(&self.options.accepted) || self.acceptances.covers(objection)
+        self.options.accepted.contains(&self.word(objection)) || self.acceptances.covers(objection)
+    }
+
+    /// Returns what `--accept` has to say. A repeated command must not replace the new disk too, so that risk takes its key.
+    fn word(&self, objection: &Objection) -> String {
+        if objection.risk == RiskName::REPLACE_DISK {
+            self.acceptances.key(objection)
+        } else {
+            objection.risk.to_string()
+        }
     }
 
     /// True if an objection would not stop a run that has been approved.
@@ -119,7 +128,7 @@ impl<'a> Approval<'a> {
         if self.options.is_runner {
             return format!("to go on all the same, add to the values: `{}`", self.acceptances.line(objections));
         }
-        let names: IndexSet<&str> = objections.iter().map(|objection| objection.risk.as_str()).collect();
+        let names: IndexSet<String> = objections.iter().map(|objection| self.word(objection)).collect();
         format!("to continue anyway, pass --accept {}", Vec::from_iter(names).join(","))
     }
 

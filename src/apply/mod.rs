@@ -35,7 +35,7 @@ use crate::manifest::{Manifests, Object};
 use crate::plan::format::Plan;
 use crate::plan::{Saved, Written};
 
-pub(crate) use decide::Goal;
+pub(crate) use decide::{Goal, NamedDisks};
 pub(crate) use look::{KINDS, locate};
 pub(crate) use run::run;
 pub(crate) use session::Context;

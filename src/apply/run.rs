@@ -18,7 +18,7 @@ use kube_verdict::source::Finding;
 
 use super::approval::Approval;
 use super::decide::{self, Checks, Course, Decision, Ending, Goal, Inputs, Route, Standing, Step, Task, Way};
-use super::execute::{Executor, Gate};
+use super::execute::{Executor, Gate, release_abandoned};
 use super::look::{Snapshot, locate};
 use super::session::{Context, Session};
 use super::store::Store;
@@ -26,6 +26,7 @@ use super::store::revisions::History;
 use super::{Error, Options, Result};
 use crate::cluster::Kubectl;
 use crate::observe::health::Drift;
+use crate::observe::roll::parking::is_parked;
 use crate::observe::{self, Depth, Sight, history::Outcome};
 use crate::plan::State;
 
@@ -114,6 +115,9 @@ impl Run<'_> {
         let Session { console, options, .. } = self.session;
         loop {
             let (course, snapshot) = self.choose()?;
+            if self.release_parked(&snapshot)? {
+                continue;
+            }
             let Some(route) = self.present(&course)? else { return Ok(()) };
             let mut history = History::new(self.session, route.span(course.rollback_to));
             let standing = self
@@ -134,6 +138,21 @@ impl Run<'_> {
             console.say(last_line);
             return Ok(());
         }
+    }
+
+    /// A killed replacement of a disk must not keep its node down. Only the next one for that pod continues it. Returns true
+    /// if a pod has been released, which outdates the snapshot.
+    fn release_parked(&self, snapshot: &Snapshot) -> Result<bool> {
+        let session @ Session { console, options, .. } = self.session;
+        for pod in snapshot.pods.iter().filter(|pod| is_parked(pod) && !options.is_dry_run) {
+            let name = observe::pod::name(pod);
+            if !matches!(self.goal, Goal::ReplaceDisks(named) if named.pod == name) {
+                console.say(format!("note: releasing {name}, whose disk an earlier run has begun to replace"));
+                release_abandoned(session, pod, &snapshot.claims)?;
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     fn choose(&mut self) -> Result<(Course, Snapshot)> {

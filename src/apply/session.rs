@@ -112,7 +112,12 @@ impl<'a> Session<'a> {
 
     /// Like [`Session::hold`]. It asks the cluster even if the lock has just been renewed, because somebody may have deleted it.
     pub fn confirm_lock(&self) -> Result<()> {
-        self.interruption().map_or_else(|| self.lease.as_ref().map_or(Ok(()), Lease::renew), Err)
+        self.interruption().map_or_else(|| self.confirm_lease(), Err)
+    }
+
+    /// Like [`Session::confirm_lock`], for a clean-up that also follows Ctrl-C.
+    pub fn confirm_lease(&self) -> Result<()> {
+        self.lease.as_ref().map_or(Ok(()), Lease::renew)
     }
 
     /// Notes what goes on in the cluster if the run ends now, and what the same command does then.

@@ -89,8 +89,10 @@ const REGISTRY: [(Class, &[&str]); 6] = [
             "orphaned-pvc",
             "other-owner",
             "refused-pod",
+            "replace-disk",
             "revived-user",
             "stalled-recovery",
+            "static-volume",
             "terminating-pvc",
             "tiered-backup",
             "unchecked-requirement",
@@ -135,8 +137,10 @@ impl RiskName {
     pub const ORPHANED_PVC: RiskName = RiskName::known("orphaned-pvc");
     pub const OTHER_OWNER: RiskName = RiskName::known("other-owner");
     pub const REFUSED_POD: RiskName = RiskName::known("refused-pod");
+    pub const REPLACE_DISK: RiskName = RiskName::known("replace-disk");
     pub const REVIVED_USER: RiskName = RiskName::known("revived-user");
     pub const STALLED_RECOVERY: RiskName = RiskName::known("stalled-recovery");
+    pub const STATIC_VOLUME: RiskName = RiskName::known("static-volume");
     pub const TERMINATING_PVC: RiskName = RiskName::known("terminating-pvc");
     pub const UNCHECKED_REQUIREMENT: RiskName = RiskName::known("unchecked-requirement");
     pub const UNCHECKED_STOP: RiskName = RiskName::known("unchecked-stop");
@@ -214,7 +218,8 @@ pub fn check_accepted(words: &[String]) -> Findings {
     let is_known = |word: &&String| {
         // The folder of a stage has a number before its name.
         let stage = word.trim_start_matches(|c: char| c.is_ascii_digit()).strip_prefix('-');
-        class(word).is_some() || stage.and_then(class) == Some(Class::PointOfNoReturn)
+        let is_key = word.rsplit_once('-').is_some_and(|(name, _)| RiskName::REPLACE_DISK == *name);
+        is_key || class(word).is_some() || stage.and_then(class) == Some(Class::PointOfNoReturn)
     };
     let mut findings = Findings::default();
     for word in words.iter().filter(|word| !is_known(word)) {

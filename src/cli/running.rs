@@ -114,6 +114,10 @@ pub struct Restart {
     /// A component such as `kafka`, a StatefulSet or Deployment, or a pod. The default is all pods.
     #[arg(value_name = "COMPONENT|POD")]
     pub pods: Option<String>,
+    /// Give this pod of a broker, controller or ZooKeeper an empty disk, if the other nodes have all its data. This deletes the PVC.
+    /// If the pod has several disks, name those that go.
+    #[arg(long, value_name = "DISK", requires = "pods", num_args = 0..=1, require_equals = true, value_delimiter = ',')]
+    pub replace_disk: Option<Vec<String>>,
     /// The platform.
     #[command(flatten)]
     pub address: Address,

@@ -8,7 +8,7 @@ use kube_verdict::verdict::Exceptions;
 
 use super::render::templates;
 use super::{Failure, Output, exceptions};
-use crate::apply::{self, Context, Error, Goal, Options};
+use crate::apply::{self, Context, Error, Goal, NamedDisks, Options};
 use crate::change::risks::check_accepted;
 use crate::cli::{Cli, Command, Connection, Input};
 use crate::cluster::{self, Aim, Kubectl, Process, Retrying, Target};
@@ -118,7 +118,15 @@ impl Operation {
                 let has_files = args.templates.is_some() || !args.exceptions.is_empty();
                 (Goal::Revision { number: args.revision, has_files }, &args.address, &args.consent, &None)
             }
-            Command::Restart(args) => (Goal::Restart(args.pods.clone()), &args.address, &args.consent, &None),
+            Command::Restart(args) => {
+                let goal = match args.pods.as_deref().zip(args.replace_disk.clone()) {
+                    Some((pod, disks)) => {
+                        Goal::ReplaceDisks(NamedDisks { pod: pod.trim_start_matches("pod/").to_owned(), disks })
+                    }
+                    None => Goal::Restart(args.pods.clone()),
+                };
+                (goal, &args.address, &args.consent, &None)
+            }
             Command::Uninstall(args) => {
                 (Goal::Uninstall { deletes_pvcs: args.delete_pvcs }, &args.address, &args.consent, &args.platform)
             }

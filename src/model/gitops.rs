@@ -36,7 +36,7 @@ pub struct Runner {
     #[serde(default)]
     pub timeout_seconds: Option<Count>,
     /// The runner rolls every commit that restarts a broker, controller or ZooKeeper, and a revert does not wait for a broken pod.
-    /// Its Role may then evict pods. `false`: Kubernetes rolls a healthy platform, so that overlays keep working.
+    /// Its Role may then evict and patch pods. `false`: Kubernetes rolls a healthy platform, so that overlays keep working.
     #[serde(default)]
     pub always_roll: bool,
 }

@@ -26,6 +26,8 @@ pub(crate) enum Task {
     Release(Leaving),
     /// Cancels moves, and removes throttles and cordons.
     Cancel,
+    /// Throttles the copy to an empty disk, until all replicas are in sync.
+    Refill,
     /// Carries replication factors and values of `min.insync.replicas` to what exists.
     Replicate(Replication),
     /// Stops all pods with PVCs, takes VolumeSnapshots of this class, and starts the pods again.
@@ -129,6 +131,7 @@ impl Task {
             Task::Drain(_) => "drain",
             Task::Release(_) => "release",
             Task::Cancel => "cancel",
+            Task::Refill => "refill",
             Task::Replicate(_) => "replicas",
             Task::Backup(_) => "backup",
             Task::Mirror(_, MirrorStep::Drill { .. } | MirrorStep::DrillBack(_)) => "drill",
@@ -149,9 +152,13 @@ impl Task {
         match self {
             Task::Health | Task::Compare(_) | Task::Idle(_) | Task::DryRun => true,
             Task::Mirror(_, step) => !matches!(step, MirrorStep::Promote { .. } | MirrorStep::Empty(_)),
-            Task::Balance | Task::Drain(_) | Task::Release(_) | Task::Cancel | Task::Replicate(_) | Task::Backup(_) => {
-                false
-            }
+            Task::Balance
+            | Task::Drain(_)
+            | Task::Release(_)
+            | Task::Cancel
+            | Task::Refill
+            | Task::Replicate(_)
+            | Task::Backup(_) => false,
         }
     }
 

@@ -96,6 +96,16 @@ impl<'v> Pod<'v> {
         items(&self.0["status"], "containerStatuses").map(Container)
     }
 
+    /// True if it is deleted, and either has no Kubernetes node, or its kubelet has reported its end. The garbage collector also calls
+    /// a pod failed, although its processes may run on.
+    pub fn has_stopped(self) -> bool {
+        let is_given_up = conditions(self.0).any(|condition| condition.reason == "DeletionByPodGC");
+        let has_ended = matches!(self.phase(), Phase::Succeeded | Phase::Failed) && !is_given_up;
+        super::pod::is_stopping(self.0)
+            && !self.containers().any(Container::is_running)
+            && (has_ended || self.node().is_none())
+    }
+
     pub fn main_container(self) -> Option<Container<'v>> {
         self.containers().find(|container| super::pod::main(self.0)["name"] == container.name())
     }
@@ -314,6 +324,11 @@ impl<'v> Pvc<'v> {
 
     pub fn requested_size(self) -> &'v str {
         text(self.0, "/spec/resources/requests/storage")
+    }
+
+    /// True if a provisioner was asked for its volume.
+    pub fn is_provisioned(self) -> bool {
+        self.0["metadata"]["annotations"]["volume.kubernetes.io/storage-provisioner"].is_string()
     }
 
     /// Empty until it is bound.

@@ -13,6 +13,8 @@ pub const TASK_STATE: &str = "kafka_connect_connector_task_metrics";
 /// The offset or transaction id that a member of a quorum has reached.
 pub const RAFT_OFFSET: &str = "kafka_server_raft_metrics_log_end_offset";
 pub const ZOOKEEPER_OFFSET: &str = "zookeeper_zxid";
+/// The upper half of the zxid, of which [`ZOOKEEPER_OFFSET`] is the lower.
+pub const ZOOKEEPER_EPOCH: &str = "zookeeper_epoch";
 /// 1 for the leader of a quorum.
 pub const IS_ACTIVE: &str = "kafka_controller_kafkacontroller_activecontrollercount";
 pub const IS_ZOOKEEPER_LEADER: &str = "zookeeper_is_leader";
@@ -109,6 +111,7 @@ impl Metrics {
         if let Some(zxid) = field("Zxid: 0x").and_then(|digits| u64::from_str_radix(digits, 16).ok()) {
             // The upper half is the epoch, which a follower only shows after the next transaction.
             metrics.add(ZOOKEEPER_OFFSET, [], f64::from(zxid as u32));
+            metrics.add(ZOOKEEPER_EPOCH, [], f64::from((zxid >> 32) as u32));
         }
         metrics
     }

@@ -44,7 +44,7 @@ use metrics::Metrics;
 use read::surroundings::Surroundings;
 pub(crate) use read::surroundings::{LIMIT_RANGE, QUOTA};
 use read::tools::Assignment;
-pub(crate) use read::tools::{displaced_leaders, elect_leaders};
+pub(crate) use read::tools::{displaced_leaders, elect_leaders, used_bytes};
 pub(crate) use read::watcher::topic_configs;
 pub(crate) use read::{
     BrokerProtocol, Depth, MetadataLevel, Scope, Sight, broker_protocols, drift, metadata_level, pods, read, read_all,
@@ -209,7 +209,7 @@ impl Observation {
     }
 
     /// Returns the pods that are meant to keep running: not those of Jobs, and not those that a Deployment has replaced.
-    fn servers(&self) -> impl Iterator<Item = &Value> {
+    pub fn servers(&self) -> impl Iterator<Item = &Value> {
         self.pods.iter().filter(|pod| pod::is_server(pod))
     }
 }

@@ -9,13 +9,14 @@ use serde_json::{Value, json};
 use super::NO_WAY_IN_PLACE;
 use super::edge::{Transition, impossible, of_id};
 use super::edit::overlay;
-use super::format::Action;
+use super::format::{Action, DiskChange};
 use crate::manifest::Object;
+use crate::manifest::json::text;
 use crate::model::resolved::STAGE_LABEL;
 
 pub(super) fn derive(transition: &Transition, folder: &str, waits_for_all: bool) -> Result<Vec<Action>, Findings> {
     let outcomes = &transition.diff.outcomes;
-    let (mut actions, mut replacements) = (Vec::new(), Vec::new());
+    let (mut actions, mut replacements, mut disk_changes) = (Vec::new(), Vec::new(), Vec::new());
     for outcome in outcomes.iter().filter(|outcome| !outcome.refusals.is_empty()) {
         let (Some(old), Some(new), "StatefulSet") = (&outcome.old, &outcome.new, outcome.id.kind.as_str()) else {
             return Err(refused(outcome));
@@ -31,6 +32,9 @@ pub(super) fn derive(transition: &Transition, folder: &str, waits_for_all: bool)
         for claim in items(&new.stored["spec"], "volumeClaimTemplates").filter(|_| !pods.is_empty()) {
             let name = &claim["metadata"]["name"];
             match items(&old.stored["spec"], "volumeClaimTemplates").find(|one| one["metadata"]["name"] == *name) {
+                Some(before) if transition.replaces_pvcs => {
+                    disk_changes.extend(disk_change(new, before, claim, &pods)?)
+                }
                 Some(before) => actions.extend(patch(new, before, claim, &pods)?),
                 None => has_new_claim = true,
             }
@@ -47,6 +51,7 @@ pub(super) fn derive(transition: &Transition, folder: &str, waits_for_all: bool)
     let except =
         jobs.iter().filter_map(|job| if let Action::RunJob { stage, .. } = job { Some(stage.clone()) } else { None });
     actions.push(Action::Apply { except: except.collect() });
+    actions.extend(disk_changes.into_iter().map(Action::ReplacePvcs));
     let removed = outcomes.iter().filter(|one| one.status == Status::Removed && is_prunable(&one.id.kind));
     actions.push(Action::Prune { objects: removed.map(|one| of_id(&one.id)).collect() });
     actions.extend(replacements);
@@ -99,6 +104,26 @@ fn patch(set: &diff::Object, old: &Value, new: &Value, pods: &[String]) -> Resul
     let claim = new["metadata"]["name"].as_str().unwrap_or_default();
     let patch = pvc_patch(old, new).map_err(|sentence| impossible(&set.id, sentence, NO_WAY_IN_PLACE))?;
     Ok(patch.map(|patch| Action::PatchPvcs { names: pods.iter().map(|pod| format!("{claim}-{pod}")).collect(), patch }))
+}
+
+/// Returns how a claim template changes, if it does.
+fn disk_change(set: &diff::Object, old: &Value, new: &Value, pods: &[String]) -> Result<Option<DiskChange>, Findings> {
+    const SIZE: &str = "/spec/resources/requests/storage";
+    let class = new["spec"]["storageClassName"].as_str().filter(|class| old["spec"]["storageClassName"] != *class);
+    let size = Some(text(new, SIZE)).filter(|size| Quantity::parse(size) < Quantity::parse(text(old, SIZE)));
+    let mut staying = old.clone();
+    staying["spec"]["storageClassName"] = new["spec"]["storageClassName"].clone();
+    staying["spec"]["resources"]["requests"]["storage"] = size.unwrap_or(text(old, SIZE)).into();
+    let patch = pvc_patch(&staying, new).map_err(|sentence| impossible(&set.id, sentence, NO_WAY_IN_PLACE))?;
+    Ok((old != new).then(|| DiskChange {
+        stateful_set: set.id.name.clone(),
+        disk: text(new, "/metadata/name").to_owned(),
+        pods: pods.to_vec(),
+        class: class.map(str::to_owned),
+        size: size.map(str::to_owned),
+        patch,
+        instead: None,
+    }))
 }
 
 /// Returns the patch that takes PVCs from one claim template to another, or why there is none.

@@ -289,11 +289,21 @@ impl<'a> Draft<'a> {
             let handles = |risk: &kube_verdict::diff::Risk| handles(risk) || self.pins.handles(risk);
             folders.insert(name.clone(), Folder { side: Some(state.side.clone()), checked, about, then });
             let is_last = stages.len() + 1 == names.len();
-            let transition = self.transition(&folders, &before.0, name);
+            let mut transition = self.transition(&folders, &before.0, name);
             let mut edge = match actions {
                 Actions::Derived { before, after } => {
                     let edge = transition.edge(name, is_last, &handles, self.request.accepted)?;
                     Edge { actions: [before, edge.actions, after].concat(), ..edge }
+                }
+                Actions::Replacing(offers) => {
+                    transition.replaces_pvcs = true;
+                    let mut edge = transition.edge(name, is_last, &handles, self.request.accepted)?;
+                    for action in &mut edge.actions {
+                        if let Action::ReplacePvcs(change) = action {
+                            change.instead = offers.get(&(change.stateful_set.clone(), change.disk.clone())).cloned();
+                        }
+                    }
+                    edge
                 }
                 Actions::Listed(list) => transition.listed(name, list(name, transition.objects), &handles),
             };
@@ -398,7 +408,7 @@ impl<'a> Draft<'a> {
                 "{reason} Apply the earlier values with `cpgen apply -f`, or plan the reverse change: `cpgen plan change NEW OLD`."
             ),
         };
-        let Way { note, to, detour, deletes, handles } = match back {
+        let Way { note, to, detour, deletes, handles, replaces_pvcs } = match back {
             Back::Edges(way) => way,
             Back::IfSafe => {
                 let is_handled = |risk: &kube_verdict::diff::Risk| self.pins.handles(risk);
@@ -430,7 +440,9 @@ impl<'a> Draft<'a> {
         }
         let edge = |pair: &[String]| {
             let is_handled = |risk: &kube_verdict::diff::Risk| handles.contains(&risk.rule) || self.pins.handles(risk);
-            self.transition(folders, &pair[0], &pair[1]).edge(&pair[1], false, &is_handled, self.request.accepted)
+            let mut transition = self.transition(folders, &pair[0], &pair[1]);
+            transition.replaces_pvcs = replaces_pvcs;
+            transition.edge(&pair[1], false, &is_handled, self.request.accepted)
         };
         let mut edges = path.windows(2).map(edge).collect::<Result<Vec<Edge>, _>>()?;
         if let Some(last) = edges.last_mut().filter(|_| !deletes.is_empty()) {

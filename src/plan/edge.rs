@@ -22,6 +22,8 @@ pub(crate) fn of_id(id: &Id) -> ObjectRef {
 pub(crate) struct Transition<'a> {
     pub diff: Diff,
     pub(super) objects: &'a [Object],
+    /// True in the stage for that, and in its rollback. Any other edge refuses what PVCs cannot take.
+    pub(super) replaces_pvcs: bool,
     minor: Minor,
 }
 
@@ -53,7 +55,7 @@ impl<'a> Transition<'a> {
 
     /// Adds the risks to the `diff` that leads to `objects`. What `stays` as it is counts for the risks, and has no outcome.
     pub fn assessed(diff: Diff, objects: &'a [Object], stays: &BTreeSet<ObjectRef>, minor: Minor) -> Transition<'a> {
-        let mut transition = Transition { diff: with_risks(diff).0, objects, minor };
+        let mut transition = Transition { diff: with_risks(diff).0, objects, replaces_pvcs: false, minor };
         transition.diff.outcomes.retain(|outcome| !stays.contains(&of_id(&outcome.id)));
         transition.diff.restarts.retain(|restart| !stays.contains(&of_id(&restart.workload)));
         let lost = transition.diff.claims.iter().filter(|claims| claims.fate == Fate::Lost).map(|claims| diff::Risk {

@@ -1,5 +1,5 @@
 //! `plan.json`: the stages and actions of a plan. Format 1 was a folder without this file, format 2 had no drill and no
-//! restore, and format 3 has no [`Check`] between pods.
+//! restore, format 3 has no [`Check`] between pods, and format 4 replaces no PVC.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use crate::passwords::{looks_secret, scrub};
 /// The annotation of what a restore creates, with the uid of the VolumeSnapshot in the backup.
 pub const RESTORED_FROM: &str = "cpgen.dev/restored-from";
 
-pub const FORMAT: u32 = 4;
+pub const FORMAT: u32 = 5;
 
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -126,10 +126,37 @@ pub enum Action {
     Wait { objects: Vec<ObjectRef> },
     /// Runs the Job with this value of `cpgen.dev/stage` anew. Its objects are in `path` below `folder`.
     RunJob { folder: String, path: String, stage: String },
+    /// Gives nodes new PVCs, one after another.
+    ReplacePvcs(DiskChange),
     /// Deletes PVCs with their data.
     DeletePvcs { names: Vec<String> },
     /// Creates PVCs, and any VolumeSnapshots for them. None of the PVCs may exist. `snapshots` must, with these uids.
     RestorePvcs { objects: Vec<Value>, snapshots: BTreeMap<String, String> },
+}
+
+/// An edit of a claim template that its PVCs may be unable to take. Only the cluster knows which of them differ.
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct DiskChange {
+    pub stateful_set: String,
+    pub disk: String,
+    pub pods: Vec<String>,
+    /// The StorageClass, if the edit names a new one.
+    pub class: Option<String>,
+    /// The size, if the edit lowers it.
+    pub size: Option<String>,
+    /// The rest of the edit, for the PVCs that stay.
+    pub patch: Option<Value>,
+    /// A way that deletes no PVC.
+    pub instead: Option<String>,
+}
+
+impl Edge {
+    pub fn disk_changes(&self) -> impl Iterator<Item = &DiskChange> {
+        self.actions
+            .iter()
+            .filter_map(|action| if let Action::ReplacePvcs(change) = action { Some(change) } else { None })
+    }
 }
 
 /// What has to pass before a pod stops that is Ready, because the probes of the others say nothing.
@@ -145,12 +172,13 @@ pub enum Check {
 /// Returns the oldest format that has all that these stages need, so that an older cpgen reads what it can carry out.
 pub(super) fn oldest_for(stages: &[Stage]) -> u32 {
     let edges = stages.iter().flat_map(|stage| std::iter::once(&stage.edge).chain(stage.rollback.edges()));
-    let is_new = |action: &Action| match action {
-        Action::ReplacePods { check, .. } => check.is_some(),
-        Action::TakeOver { revisions, .. } => revisions.keys().any(|name| !name.is_stateful_set()),
-        _ => false,
+    let since = |action: &Action| match action {
+        Action::ReplacePvcs(_) => 5,
+        Action::ReplacePods { check: Some(_), .. } => 4,
+        Action::TakeOver { revisions, .. } if revisions.keys().any(|name| !name.is_stateful_set()) => 4,
+        _ => 3,
     };
-    if edges.flat_map(|edge| &edge.actions).any(is_new) { FORMAT } else { 3 }
+    edges.flat_map(|edge| &edge.actions).map(since).max().unwrap_or(3)
 }
 
 impl Plan {

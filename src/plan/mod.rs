@@ -40,6 +40,7 @@ pub(crate) use edit::overlay;
 pub(crate) use failover::{Failover, failover};
 pub(crate) use kind::released::{controllers, kraft};
 pub(crate) use kind::scaling::rebalance;
+pub(crate) use kind::storage::refill;
 pub(crate) use kind::upgrade::{LAST_FORMAT, MESSAGE_FORMAT, PROTOCOL};
 pub(crate) use observed::with_sizes_of;
 pub(crate) use page::{PAGE, summary, visible_lines};
@@ -97,6 +98,7 @@ const KINDS: &[Kind] = &[
     kind::certificates::stages,
     kind::storage::grow,
     kind::images::pull_secrets,
+    kind::storage::replace,
     kind::upgrade::on_zookeeper,
     kind::migration::stages,
     kind::upgrade::on_kraft,

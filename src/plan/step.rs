@@ -1,5 +1,7 @@
 //! What a kind of change says about one stage.
 
+use std::collections::BTreeMap;
+
 use kube_verdict::diff::Risk;
 
 use super::Side;
@@ -39,6 +41,8 @@ pub(super) struct Step {
 pub(super) enum Actions {
     /// What its diff asks for, between further actions.
     Derived { before: Vec<Action>, after: Vec<Action> },
+    /// What its diff asks for, which may replace PVCs. It has the ways without that, by StatefulSet and disk.
+    Replacing(BTreeMap<(String, String), String>),
     /// Only these, for the name and the objects of its folder.
     Listed(Box<ListActions>),
 }
@@ -102,6 +106,7 @@ pub(super) struct Way {
     pub detour: Option<Box<(Step, Side)>>,
     /// The PVCs that are deleted at the end.
     pub deletes: Vec<String>,
+    pub replaces_pvcs: bool,
     /// The rules that `diff` reports although there is no danger here.
     pub handles: &'static [&'static str],
 }

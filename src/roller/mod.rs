@@ -1,7 +1,8 @@
 //! Whether pods may stop now, and which ones are next. Nothing here calls kubectl, prints, or reads a clock.
 //!
 //! `observe::roll` turns an observation into a [`Platform`]. [`may_stop`] judges it for every command and for the advice of
-//! `cpgen status`, and a [`Roll`] asks it before each batch. [`may_erase`] judges it for the advice about a disk.
+//! `cpgen status`, and a [`Roll`] asks it before each batch. [`may_erase`] judges it for the advice about a disk, and for a
+//! [`Replacement`].
 
 mod batch;
 mod comeback;
@@ -10,6 +11,7 @@ mod leadership;
 mod losses;
 mod offer;
 mod platform;
+mod replacement;
 mod turn;
 mod verdict;
 
@@ -20,5 +22,6 @@ pub(crate) use losses::erasure_sentence;
 pub use losses::hazards;
 pub(crate) use offer::Offer;
 pub use platform::{Danger, Hazard, Loss, Node, Partition, Partitions, Platform, Process, Pulse, Quorum, Vote};
+pub use replacement::Replacement;
 pub use turn::{Goal, Obstacle, Pause, Roll, Turn};
 pub use verdict::{Verdict, Waivers, may_stop};

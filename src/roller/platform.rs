@@ -30,6 +30,8 @@ pub struct Node {
     pub is_leader: bool,
     /// True for an active controller whose quorum has just committed a record.
     pub commits: bool,
+    /// The end offset of its metadata log, or its zxid.
+    pub log_end: Option<u64>,
     pub process: Process,
     /// It matters only while the process is silent.
     pub pulse: Pulse,

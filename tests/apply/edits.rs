@@ -20,7 +20,7 @@ fn voters(disk: Value) -> Value {
 }
 
 #[test]
-fn a_class_can_be_dropped_and_named_but_only_as_the_pvcs_have_it() {
+fn a_class_can_be_dropped_and_named_as_the_pvcs_have_it() {
     let lab = Lab::new(&[
         ("named", voters(json!({ "class": "standard" }))),
         ("unnamed", json!({})),
@@ -30,7 +30,7 @@ fn a_class_can_be_dropped_and_named_but_only_as_the_pvcs_have_it() {
     let before = uids(&world);
     lab.ends(&mut world, "-f unnamed.yaml", 0, &[]);
     for line in ["-f other.yaml --dry-run", "-f other.yaml"] {
-        lab.ends(&mut world, line, 1, &["pvc/metadata-orders-kraft-0 has the StorageClass `standard`"]);
+        lab.ends(&mut world, line, 1, &["risk[replace-disk]: pvc/metadata-orders-kraft-0"]);
     }
     lab.assert_complete(&world, "unnamed", "");
     lab.ends(&mut world, "-f named.yaml", 0, &[]);

@@ -119,7 +119,7 @@ fn a_runner_passes_no_point_of_no_return_and_shrinks_no_pvc() {
     assert!(run.code == 1 && report["risks"][0]["rule"] == "metadata", "{}", report["risks"]);
     assert_eq!(report["platforms"][0]["stages"][3]["pointOfNoReturn"], true);
     let run = check("kafka: { storage: { disk0: { size: 50Gi } } }", "kafka: { storage: { disk0: { size: 9Gi } } }");
-    assert!(run.code == 1 && run.stdout.contains("cannot shrink them"), "{}", run.stdout);
+    assert!(run.code == 1 && run.stdout.contains("\"rule\": \"replace-disk\""), "{}", run.stdout);
 }
 
 #[test]

@@ -112,6 +112,16 @@ const ANNOTATIONS: &[Entry] = &[
         "StatefulSets",
         "A checksum of replicas, claim templates and version, by which cpgen tells a half-applied sync from an overlay.",
     ],
+    [
+        "cpgen.dev/replace-disk-v1",
+        "a pod, as a finalizer",
+        "It keeps the next pod back while cpgen [replaces a disk](../disks.md#replace-a-disk).",
+    ],
+    [
+        "cpgen.dev/volume-trial-v1",
+        "a PVC",
+        "cpgen has tried a static volume for [its successor](../disks.md#another-class-or-a-smaller-disk), and takes no second one.",
+    ],
     ["cpgen.dev/unused", "PVCs", "`cpgen apply` has removed the node of this PVC, so a reinstall may leave it out."],
     ["cpgen.dev/succeeded", "Jobs", "Its program has succeeded, and `cpgen apply` has suspended it to stop a sidecar."],
     ["cpgen.dev/restored-from", "what a restore creates", "The uid of the VolumeSnapshot in the backup."],

@@ -7,7 +7,7 @@ use super::site::{Site, ago};
 use super::{KAFKA, kafka};
 
 const BROKER: &str = "orders-kafka-2";
-const STEPS: &str = "`kubectl delete pvc -n streaming disk0-orders-kafka-2 --wait=false`, and then `kubectl delete pod";
+const STEPS: &str = "`cpgen restart orders-kafka-2 --name orders -n streaming --replace-disk=disk0`";
 
 /// Lets `kafka-topics` print the replicas and the ISR of each partition of the topic `a`.
 pub fn partitions(site: &Site, all: &[(&str, &str)]) {
@@ -72,7 +72,9 @@ fn the_other_voters_must_be_a_majority_and_have_caught_up() {
     let corrupt = "[2026] ERROR Exiting Kafka (a.B)\na.CorruptException: in /var/lib/kafka/metadata/logs/0.log\n";
     let mut site = kafka();
     site.crash("orders-kraft-2", corrupt);
-    assert!(problem(&site, "crash").contains("delete pvc -n streaming metadata-orders-kraft-2 "));
+    assert!(
+        problem(&site, "crash").contains("restart orders-kraft-2 --name orders -n streaming --replace-disk=metadata`")
+    );
     site.answers("orders-kraft-1")
         .mbeans
         .insert("kafka.log:name=LogEndOffset,partition=0,topic=__cluster_metadata,type=Log".into(), 1);

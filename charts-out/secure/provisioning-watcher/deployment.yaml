@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: feea0ef8043d0fced93f05afce8b3bf0
+        cpgen.dev/config-checksum: "8c5cc246b8a1df4a79685ef1bafa4f08"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-4734d7008a
+  name: orders-provisioning-72d2daa718
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: cfcc0d4d6717c76a9d6df7613894e39a
+        cpgen.dev/config-checksum: "85050eff6768a5ccbe8db300c5ec93a3"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "6b8d5ad601f6530bc6a9b27e0fa2e57a"
+        cpgen.dev/config-checksum: f3a1f002c1c95c68687444dc53bd1810
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-4094962bcf
+  name: tweets-provisioning-5348102f7b
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: cb32157f7d5d4d23e81e9c4fa8024cfa
+        cpgen.dev/config-checksum: fbb0add71b87e690d2969de150be4c19
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -144,6 +144,7 @@ impl Checks {
             Action::ReplacePods { stateful_set, .. } => Some(ObjectRef::stateful_set(stateful_set)),
             _ => None,
         }));
+        names.extend(super::disks::nodes(stage, inventory.snapshot).iter().map(|swap| ObjectRef::of(&swap.set)));
         let is_unfinished = |set: &&ObjectRef| {
             inventory
                 .get(set)

@@ -216,10 +216,12 @@ impl<'c> Classifier<'c> {
                 return self.revert_ended(new).ok_or_else(|| self.unplannable(error, &commit.risks));
             }
         };
-        // A point of no return is asked for at its stage, and Kafka decides about an older version.
+        // A point of no return is asked for at its stage, a new disk for each PVC, and Kafka decides about an older version.
         let is_open_now = |objection: &Objection| {
             let is_pruned = objection.risk == RiskName::LEFTOVER_JOB && self.tool.is_none();
-            !objection.risk.is_point_of_no_return() && objection.risk != RiskName::VERSION_ORDER && !is_pruned
+            !objection.risk.is_point_of_no_return()
+                && ![RiskName::VERSION_ORDER, RiskName::REPLACE_DISK].contains(&objection.risk)
+                && !is_pruned
         };
         self.remarks.objections.extend(Vec::from_iter(commit.risks.into_iter().filter(is_open_now)));
         if self.tool.is_some() {
@@ -299,7 +301,9 @@ impl<'c> Classifier<'c> {
             let planned = self.plan(&running.state, new, &accepted).map(|plan| Case::Begin { plan, running, accepted });
             if let Ok(Case::Begin { plan, .. }) = &planned {
                 let is_surprising = |stage: &StageRun| {
-                    Situation::new(stage, &self.inventory(stage.wanted())).surprises().next().is_some()
+                    let inventory = self.inventory(stage.wanted());
+                    let situation = Situation::new(stage, &inventory);
+                    situation.surprises().next().is_some() || situation.refused_object().is_some()
                 };
                 let route = route::forward(plan, &Progress::default(), None, None, Origin::MayDiffer)?;
                 if !has_choice || !route.stages().next().is_some_and(is_surprising) {

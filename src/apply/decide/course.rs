@@ -115,6 +115,7 @@ pub fn choose(goal: &Goal, stored: &Stored, inputs: Inputs) -> Course {
     let mut chooser = Chooser { inputs, tool, course };
     let way = match goal {
         Goal::Restart(word) => Ok(Way::Follow(Route::single(Task::Restart(word.clone())))),
+        Goal::ReplaceDisks(named) => Ok(Way::Follow(Route::single(Task::ReplaceDisks(named.clone())))),
         Goal::Uninstall { deletes_pvcs } => {
             Ok(Way::Follow(Route::single(Task::Uninstall { deletes_pvcs: *deletes_pvcs })))
         }

@@ -31,6 +31,7 @@ pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<
             lines.extend(names.first().map(|_| format!("  {word}: {shown}")));
         }
     }
+    lines.extend(super::disks::nodes(stage, inventory.snapshot).iter().map(|swap| swap.description()));
     for action in &stage.edge.actions {
         if let Action::Delete { objects } = action {
             let steps::Leftovers { deleted, kept } = steps::leftovers(objects, situation);

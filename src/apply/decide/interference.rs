@@ -31,6 +31,7 @@ pub fn interference(task: &Task, standing: &Standing, expected: &Snapshot, input
     let effects = |snapshot: &Snapshot| match task {
         Task::Stage(stage) => stage_effects(stage, &standing.ownership, snapshot),
         Task::Restart(word) => restart::effects(word.as_deref(), snapshot),
+        Task::ReplaceDisks(named) => restart::effects(Some(&named.pod), snapshot),
         Task::Uninstall { deletes_pvcs } => uninstall::effects(*deletes_pvcs, standing, snapshot),
         Task::Drill(_) | Task::CancelMoves => BTreeSet::new(),
     };

@@ -14,6 +14,7 @@ mod checks;
 mod classify;
 mod course;
 mod description;
+mod disks;
 mod downgrade;
 mod interference;
 mod objections;
@@ -22,6 +23,7 @@ mod protocol;
 mod pvcs;
 mod quota;
 mod repair;
+pub(super) mod replacement;
 mod restart;
 mod review;
 mod rollback;
@@ -31,6 +33,7 @@ mod stage;
 mod staging;
 mod steps;
 mod sync;
+pub(super) mod trial;
 mod uninstall;
 mod values;
 
@@ -53,6 +56,7 @@ pub(super) use checks::{Checks, no_namespace};
 pub(super) use course::{Course, Way, choose};
 pub(super) use interference::interference;
 pub(super) use repair::repair;
+pub(crate) use replacement::NamedDisks;
 pub(crate) use review::{Change, review};
 pub(super) use route::{Ending, Route, Task};
 pub(crate) use staging::{Sides, Stages};
@@ -78,6 +82,7 @@ pub(crate) enum Goal {
     },
     /// New pods for a component, a workload or a pod, or for all.
     Restart(Option<String>),
+    ReplaceDisks(NamedDisks),
     Uninstall {
         deletes_pvcs: bool,
     },
@@ -91,7 +96,7 @@ impl Goal {
             Goal::Manifests { objects, .. } => objects,
             Goal::Plan(plan, Some(only)) => plan.objects(&plan.plan.stages[*only].edge.folder),
             Goal::Plan(plan, None) => plan.end(),
-            Goal::Revision { .. } | Goal::Restart(_) | Goal::Uninstall { .. } => &[],
+            Goal::Revision { .. } | Goal::Restart(_) | Goal::ReplaceDisks(_) | Goal::Uninstall { .. } => &[],
         }
     }
 
@@ -99,7 +104,7 @@ impl Goal {
     pub(super) fn platform(&self) -> Result<Option<&str>> {
         let mut labels = values_of(self.objects()).map(|object| label(object, PLATFORM_LABEL));
         match self {
-            Goal::Revision { .. } | Goal::Restart(_) | Goal::Uninstall { .. } => Ok(None),
+            Goal::Revision { .. } | Goal::Restart(_) | Goal::ReplaceDisks(_) | Goal::Uninstall { .. } => Ok(None),
             Goal::Plan(plan, _) => Ok(Some(&plan.plan.platform)),
             _ => {
                 labels.next().filter(|first| first.is_some() && labels.all(|other| other == *first)).ok_or_else(|| {
@@ -177,6 +182,7 @@ pub(super) fn task(route: &Route, number: usize, standing: &Standing, inputs: In
             decision
         }
         Task::Restart(word) => restart::decide(word.as_deref(), standing, inputs)?,
+        Task::ReplaceDisks(named) => replacement::decide(named, standing, inputs)?,
         Task::Uninstall { deletes_pvcs } => uninstall::decide(*deletes_pvcs, standing, inputs.snapshot)?,
     };
     decision.steps.retain(|step| !step.is_empty());

@@ -10,9 +10,9 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 
 use super::downgrade::is_decided_by_kafka;
-use super::pvcs;
 use super::route::StageRun;
 use super::staging::JOBS_WITHOUT_RETURN;
+use super::{disks, pvcs};
 use crate::apply::look::Snapshot;
 use crate::apply::look::inventory::{Inventory, is_node_set, label, values_of};
 use crate::apply::store::record::Record;
@@ -109,6 +109,11 @@ impl<'s> Situation<'s> {
         [planned, restarts].concat()
     }
 
+    /// Returns an object that the API server would refuse, and for which the stage has no action.
+    pub fn refused_object(&self) -> Option<ObjectRef> {
+        refused(&self.transition).find(|name| !self.replacements.contains(name))
+    }
+
     /// Returns the risks of the change that the plan does not know.
     pub fn surprises(&self) -> impl Iterator<Item = &Risk> {
         let is_job_in_charge = self.is_job_in_charge();
@@ -140,10 +145,11 @@ fn refused<'t>(transition: &'t Transition) -> impl Iterator<Item = ObjectRef> + 
     transition.diff.outcomes.iter().filter(|outcome| !outcome.refusals.is_empty()).map(|outcome| of_id(&outcome.id))
 }
 
-/// False for a risk of `cpgen diff` that is none here: cpgen prunes the Jobs that `kubectl apply` leaves, and it asks Kafka
-/// about an older version.
+/// False for a risk of `cpgen diff` that is none here: cpgen prunes the Jobs that `kubectl apply` leaves, it asks about
+/// each PVC that it replaces, and it asks Kafka about an older version.
 fn is_own_risk(risk: &RiskName, object: &str, stage: &StageRun, snapshot: &Snapshot) -> bool {
-    *risk != RiskName::LEFTOVER_JOB && !is_decided_by_kafka(risk, object, stage.wanted(), snapshot)
+    ![RiskName::LEFTOVER_JOB, RiskName::REPLACE_DISK].contains(risk)
+        && !is_decided_by_kafka(risk, object, stage.wanted(), snapshot)
 }
 
 /// Returns the objections that the plan knows, so that the user hears of them before the first stage.
@@ -158,7 +164,7 @@ pub fn planned(stage: &StageRun, snapshot: &Snapshot) -> Vec<Objection> {
         }
         _ => None,
     });
-    risks.chain(deletions).collect()
+    risks.chain(deletions).chain(disks::objections(stage, snapshot)).collect()
 }
 
 /// Returns an objection for each tool that would undo the run, except for the one that is `waiting` for it.
@@ -175,7 +181,7 @@ pub fn owners(snapshot: &Snapshot, waiting: Option<owner::Tool>) -> Vec<Objectio
 
 /// Returns the objects outside the platform that [`objections`] needs to see.
 pub fn needs(stage: &StageRun) -> Vec<ObjectRef> {
-    let mut names = Vec::new();
+    let mut names = disks::needs(stage);
     for action in &stage.edge.actions {
         match action {
             Action::RestorePvcs { objects, snapshots } => {
@@ -195,6 +201,7 @@ pub fn needs(stage: &StageRun) -> Vec<ObjectRef> {
 pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objection>> {
     let Situation { stage, inventory, replacements, .. } = situation;
     let mut objections = points_of_no_return(situation, record);
+    objections.extend(disks::objections(stage, inventory.snapshot));
     objections.extend(pvcs::orphaned(inventory.snapshot, stage.wanted()));
     let differences = if stage.expects_from { inventory.differences(stage.previous()) } else { Vec::new() };
     if !differences.is_empty() {
@@ -221,7 +228,7 @@ pub fn objections(situation: &Situation, record: &Record) -> Result<Vec<Objectio
         objections.extend(action_objections(action, situation)?);
     }
     objections.extend(situation.surprises().map(to_found_risk));
-    match refused(&situation.transition).find(|name| !replacements.contains(name)) {
+    match situation.refused_object() {
         Some(name) => Err(Error::Stopped(format!(
             "the API server would refuse {name}; to see why, pipe the live objects into `cpgen diff`"
         ))),

@@ -132,7 +132,7 @@ pub fn check_class(names: &[String], patch: &Value, snapshot: &Snapshot) -> Resu
     let Some((name, class)) = classes.find(|(_, class)| *class != wanted) else { return Ok(()) };
     let class = if class.is_empty() { "-" } else { class };
     Err(Error::Stopped(format!(
-        "pvc/{name} has the StorageClass `{class}`, which cannot change; name that class or none. A broker can get another class \
-         with a new disk in place of this one, and for other pods there is no way in place"
+        "pvc/{name} has the StorageClass `{class}`, which cannot change; name that class or none. Only a plan from values \
+         replaces PVCs, and only those of brokers, controllers and ZooKeeper"
     )))
 }

@@ -60,7 +60,7 @@ pub fn decide(word: Option<&str>, standing: &Standing, inputs: Inputs) -> Result
 }
 
 /// Returns the checks for these pods of these workloads, and what `cpgen diff` finds erased by a change that restarts them.
-fn losses(
+pub fn losses(
     workloads: &BTreeSet<ObjectRef>,
     pods: &[&Value],
     ownership: &Ownership,

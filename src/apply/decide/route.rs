@@ -58,6 +58,7 @@ pub enum Task {
     /// Cancels the moves of an abandoned plan, if no stage has done so.
     CancelMoves,
     Restart(Option<String>),
+    ReplaceDisks(super::NamedDisks),
     Uninstall {
         deletes_pvcs: bool,
     },
@@ -153,7 +154,7 @@ impl Task {
                 Needs { wanted: stage.wanted(), others: objections::needs(stage), ..Needs::default() }
             }
             Task::Drill(_) | Task::CancelMoves => Needs::default(),
-            Task::Restart(_) => Needs { health: true, ..Needs::default() },
+            Task::Restart(_) | Task::ReplaceDisks(_) => Needs { health: true, ..Needs::default() },
             Task::Uninstall { .. } => Needs { surroundings: true, ..Needs::default() },
         }
     }

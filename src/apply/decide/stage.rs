@@ -13,7 +13,7 @@ use kube_verdict::diff::Fate;
 use super::description::describe;
 use super::objections::{self, Situation};
 use super::route::{Route, StageRun, Task};
-use super::{Checks, Decision, Inputs, PodSet, Standing, Step, cancel, downgrade, protocol, pvcs, steps};
+use super::{Checks, Decision, Inputs, PodSet, Standing, Step, cancel, disks, downgrade, protocol, pvcs, steps};
 use crate::apply::look::inventory::{Inventory, carried, is_node_set, is_up, values_of};
 use crate::apply::store::record::{Record, State, digest};
 use crate::apply::store::running::VERSION;
@@ -96,6 +96,13 @@ fn steps_of(
         all.push(Step::Remember(of_checks));
         all.extend(checks);
     }
+    let swaps = disks::swaps(situation, route, inputs)?;
+    known.extend(swaps.refill.iter().map(ObjectRef::of));
+    // The checks of disks come before any change, unless a killed run has left pods without their StatefulSet.
+    let has_all_sets =
+        stage.edge.disk_changes().all(|change| inventory.get(&ObjectRef::stateful_set(&change.stateful_set)).is_some());
+    let mut disk_steps = vec![Step::TryDisks(swaps.clone()), Step::ReplaceDisks(swaps)];
+    all.extend(has_all_sets.then(|| disk_steps.remove(0)));
     all.extend(steps::handovers(situation));
 
     let before = inventory.snapshot.carried();
@@ -120,9 +127,13 @@ fn steps_of(
     all.extend(steps::earlier_rollouts(situation));
     let settled = steps::settled(situation);
     // A PVC that cannot grow must not leave another StatefulSet deleted.
+    all.extend(disks::patches(stage, inventory.snapshot));
     let is_patch = |action: &&Action| matches!(action, Action::PatchPvcs { .. });
     for action in changes.iter().filter(is_patch).chain(changes.iter().filter(|action| !is_patch(action))) {
         all.extend(steps::for_action(action, situation, &known, &settled, &record.recreated)?);
+        if let Action::ReplacePvcs(_) = action {
+            all.append(&mut disk_steps);
+        }
         if let Action::Wait { .. } = action {
             (record.values, record.carried) = (stage.values_after.clone(), [after.clone()].into());
             all.push(save(record));

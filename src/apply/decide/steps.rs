@@ -9,6 +9,7 @@ use kube_verdict::diff::Status;
 use serde_json::{Value, json};
 
 use super::objections::{Situation, jobs_without_return};
+use super::replacement::DiskSwaps;
 use super::rolling::{Targets, holds, lacks_claim};
 use crate::apply::look::fields::{Manifests, is_applied, owned_by_helm, prepared, successor};
 use crate::apply::look::inventory::{is_deleted, is_node_set, is_protected, is_workload, label, values_of};
@@ -69,6 +70,10 @@ pub enum Step {
         targets: Targets,
         job: Option<Box<Step>>,
     },
+    /// Sees that each node can do without its PVCs, would get new ones, and has room there.
+    TryDisks(DiskSwaps),
+    /// Stops one node after another, deletes its PVCs, and waits until it has all its data back.
+    ReplaceDisks(DiskSwaps),
     /// Applies StatefulSets without their hold.
     Release(Vec<Value>),
     /// Tells these nodes that all of them stop, so that their preStop hooks do not wait for each other.
@@ -86,12 +91,15 @@ pub enum Step {
 impl Step {
     pub fn is_empty(&self) -> bool {
         match self {
-            Step::Remove(names, _) | Step::Prune(names) | Step::Wait { names, .. } => names.is_empty(),
+            Step::Remove(names, _) | Step::Prune(names) | Step::PatchPvcs(names, _) | Step::Wait { names, .. } => {
+                names.is_empty()
+            }
             Step::Apply(objects)
             | Step::Create(objects)
             | Step::Release(objects)
             | Step::AnnounceStop(objects)
             | Step::WaitUntilGone(objects) => objects.is_empty(),
+            Step::TryDisks(swaps) | Step::ReplaceDisks(swaps) => swaps.nodes.is_empty() && swaps.peers.is_empty(),
             Step::Mark(patches) | Step::Hold(patches) => patches.is_empty(),
             Step::Roll { targets: Targets::Held(sets), .. } => sets.is_empty(),
             _ => false,
@@ -439,6 +447,8 @@ pub fn for_action(
             let lines = absent.clone().map(|object| Step::Say(format!("  creating {}", ObjectRef::of(object))));
             lines.chain([Step::Create(absent.cloned().collect())]).collect()
         }
+        // All of them are one step, after the apply.
+        Action::ReplacePvcs(_) => Vec::new(),
         Action::DeletePvcs { names } => {
             let is_kept = |name: &ObjectRef| inventory.snapshot.find(name).is_some_and(is_protected);
             let (kept, names): (Vec<ObjectRef>, _) = pvcs(names).into_iter().partition(is_kept);

@@ -7,9 +7,12 @@
 mod headway;
 mod hopeless;
 mod pods;
+mod refill;
+mod replace;
 mod resize;
 mod roll;
 mod stall;
+mod trial;
 mod wait;
 
 use std::cell::{Cell, RefCell};
@@ -32,6 +35,7 @@ use crate::observe::history::Outcome;
 use crate::observe::live::{Job, Pvc, uid};
 use crate::observe::roll::{hold, stopped};
 use crate::plan::overlay;
+pub use replace::release_abandoned;
 use roll::Rolling;
 use wait::Waiter;
 
@@ -76,12 +80,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
     }
 
     pub fn run(&mut self, decision: &Decision) -> Result<()> {
-        let waiter = Waiter {
-            lookout: hopeless::Lookout::new(self.session),
-            session: self.session,
-            way_back: decision.way_back.as_deref(),
-            has_noted_crashes: Cell::new(false),
-        };
+        let waiter = waiter(self.session, decision.way_back.as_deref());
         for step in &decision.steps {
             match gate(step) {
                 Some(gate) => self.pass(gate)?,
@@ -176,6 +175,10 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::Hold(patches) => patches.iter().try_for_each(|(set, patch)| self.hold(set, patch))?,
             Step::Roll { targets, job } => Rolling::new(waiter, self.approval, &decision.checks, targets)
                 .run(&mut RollGates { executor: self, job: job.as_deref(), decision, waiter })?,
+            Step::TryDisks(swaps) => self.try_disks(swaps, mode, waiter)?,
+            Step::ReplaceDisks(swaps) => {
+                swaps.nodes.iter().try_for_each(|swap| self.replace_disks(swap, &swaps.refill, mode, waiter))?
+            }
             Step::Release(sets) => {
                 self.apply(sets, mode, Gate::Objects)?;
                 // The patch of the hold still owns its annotation.
@@ -348,6 +351,10 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
     }
 }
 
+fn waiter<'w>(session: &'w Session<'w>, way_back: Option<&'w str>) -> Waiter<'w> {
+    Waiter { lookout: hopeless::Lookout::new(session), session, way_back, has_noted_crashes: Cell::new(false) }
+}
+
 struct RollGates<'g, 'w, 'e, 's, 'h> {
     executor: &'g mut Executor<'e, 's, 'h>,
     job: Option<&'g Step>,
@@ -423,6 +430,8 @@ fn gate(step: &Step) -> Option<Gate<'static>> {
         | Step::HandOver { .. }
         | Step::Mark(_)
         | Step::Roll { .. }
+        | Step::TryDisks(_)
+        | Step::ReplaceDisks(_)
         | Step::Wait { .. }
         | Step::WaitUntilGone(_) => None,
     }

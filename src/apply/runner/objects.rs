@@ -151,7 +151,10 @@ fn rules(runner: &ResolvedRunner, rendered: &[Object]) -> Vec<Value> {
         core("events", &["list"]),
         core("persistentvolumeclaims", &["get", "list", "patch", "delete"]),
     ]);
-    rules.extend(runner.always_rolls.then(|| core("pods/eviction", &["create"])));
+    if runner.always_rolls {
+        // A pod gets a finalizer while its disk is replaced.
+        rules.extend([core("pods/eviction", &["create"]), core("pods", &["patch"])]);
+    }
     let secrets = referenced(rendered).filter(|requirement| requirement.kind == "Secret");
     let secrets: Vec<String> = secrets.map(|requirement| requirement.name).collect();
     if !secrets.is_empty() {

@@ -41,8 +41,8 @@ pub fn check_heap(context: &Context, plan: &InstancePlan, findings: &mut Finding
 const BESIDE_HEAP: [(&str, u64); 7] = [
     ("connect", 384),
     ("kafka", 448),
-    ("kraft", 224),
-    ("ksql", 448),
+    ("kraft", 192),
+    ("ksql", 384),
     ("rest-proxy", 192),
     ("schema-registry", 192),
     ("zookeeper", 128),

@@ -9,7 +9,7 @@ use super::kafka::LOG_SIZE;
 use super::{Findings, Kind, Problem};
 use crate::observe::pod::Disk;
 use crate::observe::{Observation, pod, roll};
-use crate::roller::{Erasure, Partition, Verdict, Waivers, may_erase, may_stop};
+use crate::roller::{Erasure, Partition, Platform, Replacement, Verdict, Waivers, may_erase, may_stop};
 
 /// How the scheduler's versions say that a Kubernetes node fits, except that it cannot attach a volume.
 const VOLUME_CONFLICTS: [&str; 5] = [
@@ -95,17 +95,24 @@ pub fn replacement(
         (Erasure::Safe, Verdict::Yes) => {
             return format!(
                 "{condition}, replace the disk, because the other nodes have all its data now: {}.",
-                steps(observation, name, disks)
+                steps(observation, node, &platform, disks)
             );
         }
     };
     format!("Do not replace the disk now: {obstacle}.")
 }
 
-fn steps(Observation { namespace, .. }: &Observation, pod: &str, disks: &[Disk]) -> String {
+fn steps(observation: &Observation, node: usize, platform: &Platform, disks: &[Disk]) -> String {
+    let (Observation { namespace, platform: name, .. }, pod) = (observation, &platform.nodes[node].name);
     let restart = format!("`kubectl delete pod -n {namespace} {pod}`");
-    match Vec::from_iter(disks.iter().filter_map(|disk| disk.claim)).join(" ").as_str() {
-        "" => restart,
-        claims => format!("`kubectl delete pvc -n {namespace} {claims} --wait=false`, and then {restart}"),
+    let (names, claims): (Vec<&str>, Vec<&str>) =
+        disks.iter().filter_map(|disk| Some((disk.name, disk.claim?))).unzip();
+    if claims.is_empty() {
+        restart
+    } else if Replacement::of(node, platform).obstacle_before_stop(platform).is_none() {
+        format!("`cpgen restart {pod} --name {name} -n {namespace} --replace-disk={}`", names.join(","))
+    } else {
+        // That command also minds the partitions on the other disks of a broker.
+        format!("`kubectl delete pvc -n {namespace} {} --wait=false`, and then {restart}", claims.join(" "))
     }
 }

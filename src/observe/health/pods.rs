@@ -42,6 +42,10 @@ pub fn judge(observation: &Observation, findings: &mut Findings) {
 /// Adds the advice that depends on more than the cause: to replace a disk, or to undo a change.
 fn with_way_out(observation: &Observation, pod: &Value, problem: Problem, findings: &mut Findings) -> Problem {
     let problem = match problem.kind {
+        _ if roll::parking::is_parked(pod) && pod::is_stopping(pod) => {
+            let fix = "cpgen keeps its successor back to replace a disk. If that run has ended, repeat it, or release the pod.";
+            return problem.fix(fix).next(roll::parking::release_command(&observation.namespace, pod::name(pod)));
+        }
         Kind::Stopping => return problem.also(&drains::end_of_hook(observation, pod).unwrap_or_default()),
         Kind::Waiting | Kind::LogRecovery | Kind::Finalizer => return problem,
         Kind::DiskFull | Kind::DiskFailed => return erasure::damaged(observation, pod, problem, findings),

@@ -1,4 +1,4 @@
-//! What only Kafka's own tools can do. Each call starts a JVM in the container of a broker.
+//! What only tools in the container of a node can do. Each of Kafka's own starts a JVM there.
 //!
 //! No MBean says *which* replicas are in an ISR. So `kafka-topics` is asked, but only while some replica is out of sync.
 
@@ -126,4 +126,17 @@ pub(crate) fn elect_leaders(kubectl: &dyn Kubectl, sight: &Sight) -> Fact<bool> 
     let election =
         ["kafka-leader-election", "--admin.config", "--election-type", "preferred", "--all-topic-partitions"];
     run(kubectl, observation, &election, |_| Fact::Known(true))
+}
+
+/// Returns what the files on a disk take. `df` would count the whole file system, which local volumes can share.
+pub(crate) fn used_bytes(kubectl: &dyn Kubectl, sight: &Sight, node: &Value, path: &str) -> Fact<u64> {
+    // du also fails if Kafka deletes a segment meanwhile.
+    const SCRIPT: &str = r#""$@" || "$@" || "$@""#;
+    match exec(kubectl, &sight.observation, node, SCRIPT, &["du", "-sB1", "--exclude=lost+found", path]) {
+        Fact::Known(output) => {
+            let total = output.lines().last().and_then(|line| line.split_whitespace().next()?.parse().ok());
+            total.map_or_else(|| Fact::failed("the output of du is not understood"), Fact::Known)
+        }
+        Fact::Unknown(reason) => Fact::Unknown(reason),
+    }
 }

@@ -3,6 +3,7 @@
 mod hazards;
 pub mod hold;
 mod nodes;
+pub mod parking;
 mod partitions;
 pub mod quorums;
 pub mod state_topics;

@@ -11,7 +11,7 @@ use crate::model::component::zookeeper::CLIENT_PORT;
 use crate::observe::dial::Attempt;
 use crate::observe::health::kafka::{RUNNING, STATE};
 use crate::observe::live::{Pod, Workload, uid};
-use crate::observe::metrics::{IS_ACTIVE, IS_ZOOKEEPER_LEADER, ZOOKEEPER_OFFSET};
+use crate::observe::metrics::{IS_ACTIVE, IS_ZOOKEEPER_LEADER, RAFT_OFFSET, ZOOKEEPER_EPOCH, ZOOKEEPER_OFFSET};
 use crate::observe::rollout::pods_of;
 use crate::observe::{Fact, Observation, Reason, health, pod, recovery};
 use crate::roller::{Node, Partitions, Platform, Process, Pulse, Quorum, Vote};
@@ -137,6 +137,7 @@ fn node(observation: &Observation, Seat { pod, workload, is_settled }: &Seat) ->
         uses_zookeeper: is_of_chart || is_broker && pod::uses_zookeeper(pod),
         quorum,
         is_leader: count(IS_ACTIVE).or(count(IS_ZOOKEEPER_LEADER)) == Some(1),
+        log_end: count(RAFT_OFFSET).or_else(|| Some(count(ZOOKEEPER_EPOCH)? << 32 | count(ZOOKEEPER_OFFSET)?)),
         process: process(observation, pod, is_broker || quorum.is_some()),
         pulse: pulse(observation, pod),
         is_cut_off: quorum.is_none() && is_cut_off(observation, pod),

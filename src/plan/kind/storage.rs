@@ -1,72 +1,163 @@
-//! Larger PVCs, and further disks of brokers. `actions` derives what a StatefulSet needs for them.
+//! Changed PVCs, new ones in their place, and further disks of brokers. `actions` derives what a StatefulSet needs for them.
 
 use kube_verdict::pod::items;
 use kube_verdict::source::Findings;
+use kube_verdict::text::Quantity;
 use serde_json::{Value, json};
 
 use super::scaling::pairs;
+use crate::change::risks::RiskName;
+use crate::manifest::Object;
 use crate::model::component::COMPONENTS;
 use crate::model::part::disk::Disk;
 use crate::model::resolved::Pool;
-use crate::plan::UNPLANNABLE;
+use crate::model::task::{Planned, Task};
 use crate::plan::actions::pvc_patch;
 use crate::plan::draft::{Draft, State};
 use crate::plan::edit::{below, overlay};
-use crate::plan::step::{Back, Step};
+use crate::plan::format::Risk;
+use crate::plan::step::{Actions, Back, Step, Way};
+use crate::plan::{Request, Side, UNPLANNABLE, stage_of};
 
 const GROW: &str = "The PVCs are patched, which needs a StorageClass with `allowVolumeExpansion` if they grow. Then each StatefulSet \
                     is deleted without its pods, and made again with the new template.";
 
-/// Changes the disks that stay. This comes first, because a full disk stops everything else.
-pub(in crate::plan) fn grow(draft: &mut Draft) -> Result<(), Findings> {
-    offer_new_disks(draft)?;
-    let (now, target, mut next) = draft.sides();
-    let mut back = Back::Needless("PVCs cannot shrink, and larger ones do no harm.");
-    for section in COMPONENTS.iter().flat_map(|component| now.side.sections(component.key)) {
-        let stays = target.side.tree.get(&below(&section, &["replicas"])).is_some_and(|count| count.to_json() != 0);
-        for disk in now.side.keys(&below(&section, &["storage"])).into_iter().filter(|_| stays) {
-            let path = below(&section, &["storage", disk]);
-            let is_ephemeral = |side: &crate::plan::Side| {
-                side.tree.get(&below(&path, &["ephemeral"])).is_some_and(|one| one.to_json() == true)
-            };
-            if target.side.has(&path) && !is_ephemeral(&now.side) && !is_ephemeral(&target.side) {
-                next.take(&path, &target.side);
-                let attributes = |state: &State| {
-                    state.side.tree.get(&below(&path, &["attributesClass"])).map(|class| class.to_json())
+/// The settings of a disk that has PVCs before and after the change.
+struct DiskEdit<'s> {
+    path: Vec<&'s str>,
+    old: Value,
+    new: Value,
+}
+
+impl<'s> DiskEdit<'s> {
+    fn all(now: &'s State, target: &State) -> Vec<DiskEdit<'s>> {
+        let mut edits = Vec::new();
+        for section in COMPONENTS.iter().flat_map(|component| now.side.sections(component.key)) {
+            let stays = target.side.tree.get(&below(&section, &["replicas"])).is_some_and(|count| count.to_json() != 0);
+            for disk in now.side.keys(&below(&section, &["storage"])).into_iter().filter(|_| stays) {
+                let path = below(&section, &["storage", disk]);
+                let settings = |state: &State| {
+                    let mut all = json!(Disk::default());
+                    json_patch::merge(&mut all, &state.side.tree.get(&path)?.to_json());
+                    (all.is_object() && all["ephemeral"] != true).then_some(all)
                 };
-                if attributes(&now) != attributes(&target) {
-                    back = Back::IfSafe;
-                }
+                edits.extend(settings(now).zip(settings(target)).map(|(old, new)| DiskEdit { path, old, new }));
             }
         }
+        edits
     }
+
+    fn shrinks(&self) -> bool {
+        let size = |disk: &Value| Quantity::parse(disk["size"].to_string().trim_matches('"'));
+        size(&self.new) < size(&self.old)
+    }
+
+    /// True if it may need new PVCs, which other nodes can fill.
+    fn may_replace(&self) -> bool {
+        let has_other_class = names_class(&self.new) && self.new["class"] != self.old["class"];
+        ["kafka", "kraft", "zookeeper"].contains(&self.path[0]) && (self.shrinks() || has_other_class)
+    }
+}
+
+fn names_class(disk: &Value) -> bool {
+    !disk["class"].is_null() && disk["class"] != ""
+}
+
+/// Changes the PVCs that stay. This comes first, because a full disk stops everything else.
+pub(in crate::plan) fn grow(draft: &mut Draft) -> Result<(), Findings> {
+    let (now, target, mut next) = draft.sides();
+    let (replaced, patched): (Vec<_>, Vec<_>) =
+        DiskEdit::all(&now, &target).into_iter().partition(DiskEdit::may_replace);
+    for Offer { pool, disk, advice } in offers(&now, &target) {
+        let path = pool.path(&["storage", disk]);
+        let templates = claim_template(&now, pool, disk).zip(claim_template(&target, pool, disk));
+        if let Some(Err(sentence)) = templates.map(|(before, after)| pvc_patch(before, after))
+            && replaced.iter().all(|edit| edit.path != path)
+        {
+            return Err(draft.refuse(UNPLANNABLE, &path, sentence, advice));
+        }
+    }
+    patched.iter().for_each(|edit| next.take(&edit.path, &target.side));
+    let back = match patched.iter().any(|edit| edit.old["attributesClass"] != edit.new["attributesClass"]) {
+        true => Back::IfSafe,
+        false => Back::Needless("PVCs cannot shrink, and larger ones do no harm."),
+    };
     draft.push(Step { back, ..Step::new("storage", "Change the PVCs", GROW) }, next)
 }
 
-/// Refuses a change that the PVCs of brokers cannot take, with the values for a new disk in place of the old one.
-fn offer_new_disks(draft: &Draft) -> Result<(), Findings> {
-    let (now, target) = (&draft.now, &draft.target);
+const REPLACE: &str = "Each StatefulSet is created again with the new template. A node whose PVC has another class or is too large then \
+                       stops, loses that PVC, and copies its data from the others, one node at a time. Each such PVC needs its own acceptance.";
+
+/// Gives nodes another StorageClass, or smaller disks.
+pub(in crate::plan) fn replace(draft: &mut Draft) -> Result<(), Findings> {
+    let (now, target, mut next) = draft.sides();
+    let edits = Vec::from_iter(DiskEdit::all(&now, &target).into_iter().filter(DiskEdit::may_replace));
+    if edits.is_empty() {
+        return Ok(());
+    }
+    edits.iter().for_each(|edit| next.take(&edit.path, &target.side));
+    let is_edited = |offer: &Offer| edits.iter().any(|edit| edit.path == offer.pool.path(&["storage", offer.disk]));
+    let offers = Vec::from_iter(offers(&now, &target).into_iter().filter(is_edited));
+    let about = String::from_iter(offers.iter().map(|offer| format!(" To keep all replicas, {}.", offer.advice)));
+    // A class that is named for the first time may be the one that the PVCs have.
+    let risks = edits.iter().filter(|edit| edit.shrinks() || names_class(&edit.old)).map(|edit| Risk {
+        rule: RiskName::REPLACE_DISK.to_string(),
+        object: format!("platform/{}", now.platform.name),
+        sentence: format!(
+            "the PVCs of {} are deleted, and their nodes copy the data from each other",
+            edit.path.join(".")
+        ),
+        handled: false,
+    });
+    let offers =
+        offers.into_iter().map(|offer| ((offer.pool.stateful_set.clone(), offer.disk.to_owned()), offer.advice));
+    let note = "A PVC that differs from the earlier values is replaced only with its own acceptance.";
+    let step = Step {
+        actions: Actions::Replacing(offers.collect()),
+        risks: risks.collect(),
+        back: Back::Edges(Way { note, replaces_pvcs: true, ..Way::default() }),
+        ..Step::new("replace-disks", "Replace disks", format!("{REPLACE}{about}"))
+    };
+    draft.push(step, next)
+}
+
+/// Returns the objects of the Job that throttles the copy to an empty disk, at the rate of `target`.
+pub(crate) fn refill(mut running: Side, target: Option<&Side>, request: &Request) -> Result<Vec<Object>, Findings> {
+    target.into_iter().for_each(|target| running.take(&["kafka", "rebalance", "throttle"], target));
+    let planned = Planned { stage: Task::Refill.name(), task: Some(&Task::Refill) };
+    let state = State::of(running, planned, request, &mut Findings::default())?;
+    Ok(state.objects().iter().filter(|object| stage_of(object) == Some(planned.stage)).cloned().collect())
+}
+
+/// The values for a new disk of brokers in place of an old one.
+struct Offer<'s> {
+    pool: &'s Pool,
+    disk: &'s str,
+    advice: String,
+}
+
+fn offers<'s>(now: &'s State, target: &'s State) -> Vec<Offer<'s>> {
+    let mut offers = Vec::new();
     for (old, new) in pairs(now, target) {
         let Some(new) = new.filter(|new| !new.nodes.is_empty() && !old.nodes.is_empty() && new.roles.is_broker) else {
             continue;
         };
+        let is_free = |name: &String| !old.storage.contains_key(name) && !new.storage.contains_key(name);
+        let free_names = (1..).map(|number| format!("disk{number}")).filter(is_free);
         // A combined node has its vote on its first disk.
-        for disk in old.storage.keys().skip(old.roles.is_controller.into()) {
-            let templates = claim_template(now, old, disk).zip(claim_template(target, new, disk));
-            let Some(Err(sentence)) = templates.map(|(before, after)| pvc_patch(before, after)) else { continue };
-            let is_free = |name: &String| !old.storage.contains_key(name) && !new.storage.contains_key(name);
-            let name = (1..).map(|number| format!("disk{number}")).find(is_free).unwrap_or_default();
-            let mut settings = overlay(&json!(Disk::default()), &json!(new.storage.get(disk))).unwrap_or(json!({}));
-            settings["size"] = json!(new.storage.get(disk).map(|disk| &disk.size));
-            let fix = format!(
+        for (disk, name) in old.storage.keys().skip(old.roles.is_controller.into()).zip(free_names) {
+            let Some(wanted) = new.storage.get(disk) else { continue };
+            let mut settings = overlay(&json!(Disk::default()), &json!(wanted)).unwrap_or(json!({}));
+            settings["size"] = json!(wanted.size);
+            let advice = format!(
                 "take a new disk in its place, and the plan moves all replicas there: in {}, write `{}`",
                 new.path(&["storage"]).join("."),
                 json!({ disk: null, name: settings })
             );
-            return Err(draft.refuse(UNPLANNABLE, &new.path(&["storage", disk]), sentence, fix));
+            offers.push(Offer { pool: new, disk, advice });
         }
     }
-    Ok(())
+    offers
 }
 
 fn claim_template<'s>(state: &'s State, pool: &Pool, disk: &str) -> Option<&'s Value> {

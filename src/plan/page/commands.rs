@@ -90,6 +90,15 @@ pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
                 let list = serde_json::json!({ "apiVersion": "v1", "kind": "List", "items": objects });
                 lines.push(format!("kubectl create -f - <<'END' || exit\n{list}\nEND"));
             }
+            // Only cpgen has the checks before a deletion, so it runs the whole edge.
+            Action::ReplacePvcs(_) => {
+                let undone =
+                    plan.stages.iter().find(|stage| stage.rollback.edges().iter().any(|back| std::ptr::eq(back, edge)));
+                return match undone {
+                    Some(stage) => format!("cpgen apply {} --rollback\n", path(&stage.edge.folder)),
+                    None => format!("cpgen apply {}\n", path(&edge.folder)),
+                };
+            }
             Action::DeletePvcs { names } => lines.push(format!("kubectl delete pvc{here} {}", names.join(" "))),
         }
     }

@@ -167,7 +167,15 @@ fn edge(root: &Path, written: &Written, edge: &Edge) -> Vec<String> {
     }
     parts.push(format!("```sh\n{}```", commands(written, root, edge)));
     let mut before_apply = edge.actions.iter().take_while(|action| !matches!(action, Action::Apply { .. }));
-    if edge.actions.iter().any(|action| matches!(action, Action::OrphanStatefulSet { .. } | Action::ReplacePods { .. }))
+    if edge.disk_changes().next().is_some() {
+        parts.push(
+            "With Argo CD or Flux, suspend the sync for this command, or let `gitops.runner` carry out the change."
+                .to_owned(),
+        );
+    } else if edge
+        .actions
+        .iter()
+        .any(|action| matches!(action, Action::OrphanStatefulSet { .. } | Action::ReplacePods { .. }))
     {
         let text = "With Argo CD or Flux, change the path first. The sync fails for the StatefulSets until you have run the commands \
                     before `kubectl apply`. Delete pods as above afterwards. Never force the sync: that deletes all pods at once.";

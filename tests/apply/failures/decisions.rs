@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::time::Duration;
 
 use cpgen::cluster::Kubectl;
-use cpgen::roller::{Erasure, Goal, Platform, Roll, Turn, Verdict, Waivers, may_erase, may_stop};
+use cpgen::roller::{Erasure, Goal, Platform, Replacement, Roll, Turn, Verdict, Waivers, may_erase, may_stop};
 use rayon::prelude::*;
 
 use super::*;
@@ -80,6 +80,11 @@ fn unsafe_permits(platform: &Platform, truth: &Truth, is_blind: bool) -> Vec<Str
         nodes.iter().for_each(|node| truth.stop(server(node)));
         let harm = truth.harms.iter().find(|(_, harm)| !is_excused(*harm, is_blind));
         complaints.extend(harm.map(|(_, harm)| format!("{harm:?}: {:?} may stop", truth.stopped)));
+    }
+    let may_replace = |node: &&usize| Replacement::of(**node, platform).obstacle_before_stop(platform).is_none();
+    for node in pods(platform).iter().filter(may_replace) {
+        let harm = [truth.harms_of_stop(server(node)), truth.harms_of_erasure(server(node))].concat().pop();
+        complaints.extend(harm.map(|harm| format!("{harm:?} by a new disk: {}", platform.nodes[*node].name)));
     }
     for node in pods(platform).iter().filter(|node| may_erase(**node, &|_| true, platform) == Erasure::Safe) {
         let harm = truth.harms_of_erasure(server(node)).pop().or((!truth.has_leader()).then_some(Harm::NoReturn));

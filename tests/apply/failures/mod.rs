@@ -3,9 +3,11 @@
 //! `decisions` takes each state from the answers to the decision. `commands` takes a seeded sample through whole commands, and
 //! `stories` has single cases with their messages. `recorded` compares the model with real servers.
 
+mod classes;
 mod commands;
 mod decisions;
 mod recorded;
+mod replacing;
 mod stories;
 
 use serde::Deserialize;

@@ -39,7 +39,8 @@ fn the_printed_values_give_brokers_a_new_disk() {
         let old = merged(&base, &at(storage, json!({ disk: { "class": "slow", "size": "20Gi" } })));
         for edit in [json!({ "class": "fast" }), json!({ "size": "10Gi" })] {
             let mut new = merged(&old, &at(storage, json!({ disk: edit })));
-            let help = help(&old, &new, &format!("in {storage}, write"));
+            let page = plan(&old.to_string(), &new.to_string(), &[]).0.read("plan/01-replace-disks/README.md");
+            let help = page.lines().find(|line| line.contains(&format!("in {storage}, write"))).unwrap();
             let printed: Value = serde_yaml::from_str(help.rsplit('`').nth(1).unwrap()).unwrap();
             let disks = storage.split('.').fold(&mut new, |value, key| &mut value[key]).as_object_mut().unwrap();
             assert_eq!(printed.as_object().unwrap().values().next_back(), disks.get(disk));
@@ -50,15 +51,9 @@ fn the_printed_values_give_brokers_a_new_disk() {
 }
 
 #[test]
-fn the_disk_of_a_voter_has_no_way_in_place() {
-    let zookeeper = at("platform.version", json!("7.9.2"));
-    for (old, disk) in [
-        (json!({}), "kraft.storage.metadata"),
-        (zookeeper, "zookeeper.storage.data"),
-        (combined(), "kafka.storage.disk0"),
-    ] {
-        help(&old, &merged(&old, &at(disk, json!({ "size": "1Gi" }))), "there is no way in place");
-    }
+fn some_disks_have_no_way_in_place() {
+    let ksql = at("ksql.enabled", json!(true));
+    help(&ksql, &merged(&ksql, &at("ksql.storage.state.size", json!("1Gi"))), "there is no way in place");
     let mut without_first = combined();
     without_first["kafka"]["storage"]["disk0"] = Value::Null;
     help(&combined(), &without_first, "there is no way in place");

@@ -80,6 +80,7 @@ impl World {
     /// Follows a write.
     pub(super) fn react(&mut self, old: Option<&Value>, new: Option<&Value>) {
         let Some(object) = new.or(old) else { return };
+        self.follow_finalizers(old, new);
         let live_files = self.get(&format!("configmap/{}-live", name(object)));
         let is_planned_stop = live_files.is_some_and(|map| map["data"]["stop-until"].is_string());
         match text(object, "/kind") {
@@ -332,6 +333,17 @@ impl World {
         }
         if self.failing == Some(stage) {
             return json!({ "failed": 1, "conditions": [{ "type": "Failed", "status": "True" }] });
+        }
+        // Ephemeral volumes. The class `local` has no provisioner.
+        for volume in job["spec"]["template"]["spec"]["volumes"].as_array().into_iter().flatten() {
+            let Some(mut claim) = volume.pointer("/ephemeral/volumeClaimTemplate").cloned() else { continue };
+            (claim["apiVersion"], claim["kind"]) = (json!("v1"), json!("PersistentVolumeClaim"));
+            claim["metadata"]["name"] = format!("{}-x-{}", name(job), text(volume, "/name")).into();
+            claim["metadata"]["ownerReferences"] = json!([{ "uid": job["metadata"]["uid"] }]);
+            if claim["spec"]["storageClassName"] != "local" {
+                claim["metadata"]["annotations"]["volume.kubernetes.io/storage-provisioner"] = "test".into();
+            }
+            self.store(claim);
         }
         if stage == "drain" {
             let maps = self.of_kind("ConfigMap").filter(|map| label(map, STAGE) == stage);

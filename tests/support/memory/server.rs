@@ -196,6 +196,12 @@ impl State {
                 });
                 Ok(())
             }
+            Some(live) if self.world.is_finalized_later(live) => {
+                let mut object = live.clone();
+                object["metadata"]["deletionTimestamp"] = "2027-01-15T08:00:00Z".into();
+                self.authorize("delete", &name)?;
+                self.write(&name, Some(object), cascade)
+            }
             _ => self.write(&name, None, cascade),
         }
     }
@@ -324,7 +330,7 @@ impl Kubectl for Memory {
             let stored = state.world.of_kind(if is_map { "ConfigMap" } else { "Secret" });
             let stored = stored.map(|object| outline(text(object, "/metadata/name"), object));
             let exists = |name: &&&str| !is_map && !state.world.missing_secrets.contains(name);
-            let assumed = names.iter().chain(&["standard", "fast"]).filter(exists);
+            let assumed = names.iter().chain(&["standard", "fast", "local"]).filter(exists);
             Ok(stored.chain(assumed.map(|name| outline(name, &Value::Null))).collect())
         })
     }

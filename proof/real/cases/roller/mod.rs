@@ -5,6 +5,7 @@ mod benchmark;
 mod draining;
 mod ephemeral_zookeeper;
 mod no_leader;
+mod replacing;
 mod sick_brokers;
 mod ward;
 
@@ -23,6 +24,10 @@ pub const CASES: &[Case] = &[
     case("roller::ephemeral_zookeeper", ephemeral_zookeeper::run),
     case("roller::bad_change", bad_change::run),
     case("roller::benchmark", benchmark::run),
+    case("replacing::static_quorum", replacing::static_quorum),
+    case("replacing::dynamic", replacing::dynamic),
+    case("replacing::combined", replacing::combined),
+    case("replacing::zookeeper", replacing::zookeeper),
     case("draining::under_lag", draining::under_lag),
     case("draining::control", draining::control),
     case("draining::faults", draining::faults),

@@ -13,6 +13,9 @@ use crate::model::part::version::PlatformVersion;
 use crate::model::resolved::{Context, Files, Instance, InstancePlan, STAGE_ROLE};
 use crate::model::task::{Leaving, Task};
 
+/// Platforms that share an external Kafka must share the lock too.
+const RECORD_TOPIC: &str = "__cpgen-operations";
+
 /// True if the image of this version can run the Jobs.
 pub(crate) fn runs_on(version: &PlatformVersion) -> bool {
     version.has(Feature::OperationClients)
@@ -84,14 +87,15 @@ fn describe(context: &Context, task: &Task) -> Value {
             operation["accepted"] = json!(comparison.accepted);
         }
         Task::Backup(_) | Task::Mirror(..) => {}
+        // One of them is down when it starts.
+        Task::Refill => (operation["brokers"], operation["record"]) = (json!([]), RECORD_TOPIC.into()),
         Task::Idle(listeners) => {
             operation["listeners"] = listeners.iter().map(|name| name.to_uppercase()).collect();
             operation["hosts"] = brokers().map(|node| node.host.as_str()).collect();
             operation["jolokiaPort"] = own.roll_gate.port.0.into();
         }
         Task::DryRun | Task::Balance | Task::Drain(_) | Task::Release(_) | Task::Cancel | Task::Replicate(_) => {
-            // Platforms that share an external Kafka must share the lock too.
-            operation["record"] = "__cpgen-operations".into();
+            operation["record"] = RECORD_TOPIC.into();
             operation["remaining"] = json!(leaving.remaining);
             operation["goal"] = json!({
                 "leaving": leaving.brokers,

@@ -53,6 +53,7 @@ impl Truth {
                 let stale = self.servers.iter().position(|server| server.is_broker && server.condition == CutOff);
                 self.topics(stale.filter(|_| self.tool_starts % 2 == 1).unwrap_or(pod))
             }
+            (_, ["du", .., path]) => Ok(format!("{}\t{path}\n", self.used_bytes)),
             (_, ["kafka-leader-election", ..] | [_, "/tmp/stop" | "/tmp/turn"]) => Ok(String::new()),
             (_, tasks) => Ok(tasks.iter().map(|task| self.task(&self.servers[pod], task)).collect()),
         }
@@ -129,7 +130,8 @@ impl Truth {
             true => "leader",
             false => "follower",
         };
-        format!("Zxid: 0x100000050\nMode: {mode}\nNode count: 40")
+        let zxid = 0x1_0000_0050 - u64::from(self.trailing_voter == Some(server.id));
+        format!("Zxid: {zxid:#x}\nMode: {mode}\nNode count: 40")
     }
 
     fn beans(&self, server: &Server) -> Value {
@@ -206,6 +208,7 @@ impl Truth {
             _ => 100,
         };
         let offset = if server.claims_lead { LEADER_OFFSET } else { LEADER_OFFSET - 2 * age_seconds };
+        let offset = offset - usize::from(self.trailing_voter == Some(server.id));
         let is_stuck = server.claims_lead && !(server.votes() && self.has_quorum());
         let applied = if server.condition == Starting { -1 } else { offset as i64 - 1 };
         let committed = if is_stuck { applied - 12 } else { applied };

@@ -7,6 +7,7 @@
 //! 3. The kubelets report the result ([`pods`]).
 
 mod answers;
+mod finalizers;
 mod judge;
 mod pods;
 
@@ -97,6 +98,14 @@ pub struct Truth {
     pub harms: Vec<(String, Harm)>,
     /// The pods that have been deleted with a grace period of their own, and its seconds.
     pub graces: Vec<(String, u64)>,
+    /// The PVCs that have been deleted under a pod with a finalizer.
+    pub erased: Vec<String>,
+    /// The faults that happen when the next pod with a finalizer stops.
+    pub faults_at_stop: Vec<(usize, Condition)>,
+    /// A voter that lacks the last record, which no vote shows.
+    pub trailing_voter: Option<u64>,
+    /// What each disk holds.
+    pub used_bytes: u64,
 }
 
 const STEPS_TO_JOIN: u32 = 4;

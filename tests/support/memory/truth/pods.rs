@@ -127,6 +127,10 @@ impl World {
 
     /// Gives a pod the status of its server, which starts if the pod is new.
     pub(in super::super) fn report_server(&mut self, pod: &mut Value) {
+        if let Some(status) = self.final_status(pod, component(pod)) {
+            pod["status"] = status;
+            return;
+        }
         let Some(truth) = &mut self.truth else { return };
         let Some(index) = truth.find(text(pod, "/metadata/name")) else { return };
         truth.start(index, pod);

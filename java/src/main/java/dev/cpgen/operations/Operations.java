@@ -125,6 +125,11 @@ public final class Operations {
             case "replicas":
                 new Replication(admin, operation).run(client, throttle);
                 break;
+            case "refill":
+                try (Scaling scaling = new Scaling(admin, client, operation, throttle)) {
+                    scaling.refill(throttle);
+                }
+                break;
             case "move":
             case "release":
             case "cancel":

@@ -75,6 +75,21 @@ final class Scaling implements AutoCloseable {
         if (!operation.remaining.isEmpty()) Check.insist(() -> ScaleGuard.set(operation, true));
     }
 
+    /** Throttles the copy to an empty disk. It also removes that throttle if the pod has to stop. */
+    void refill(LongSupplier throttle) throws InterruptedException {
+        Refill refill = new Refill(admin, journal, throttle);
+        try {
+            Check.insist(refill);
+        } catch (InterruptedException | Refusal end) {
+            try {
+                if (journal.tryLock()) refill.unthrottle();
+            } catch (ExecutionException | KafkaException | Aborted error) {
+                System.out.println("The throttle is left for the next run: " + error.getMessage());
+            }
+            throw end;
+        }
+    }
+
     /** Cancels what runs have begun: moves, throttles and cordons. */
     void cancel() throws InterruptedException {
         Check.insist(() -> ScaleGuard.set(operation, false));

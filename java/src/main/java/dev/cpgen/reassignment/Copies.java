@@ -71,7 +71,8 @@ public final class Copies {
         return copies;
     }
 
-    private void add(TopicPartition partition, List<Integer> replicas, int leader, List<Integer> lagging) {
+    /** Adds a partition whose `lagging` replicas copy from its leader. */
+    public void add(TopicPartition partition, List<Integer> replicas, int leader, List<Integer> lagging) {
         // Any replica may become the leader.
         for (int broker : replicas)
             leaderLists

@@ -1,0 +1,161 @@
+//! New disks under writes: another StorageClass, and `cpgen restart POD --replace-disk`.
+
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
+
+use super::ward::{Ward, under_writes};
+use super::{ENDURING, IMPATIENT, NAMESPACE};
+use crate::real::applier::Applier;
+use crate::real::cases::planning::installed;
+use crate::real::cluster::process::wait;
+use crate::real::platform::Platform;
+use crate::real::stand::Stand;
+
+fn ward(stand: &mut Stand, mut values: Value) -> Result<Ward<'_>> {
+    stand.needs_power()?;
+    // tool.sh needs room beside the broker, and the kubelet would restart a frozen one.
+    let kafka = json!({ "heap": "384Mi", "resources": { "limits": { "memory": "1536Mi" } }, "probes": { "liveness": { "failureThreshold": 1000 } } });
+    json_patch::merge(&mut values["kafka"], &kafka);
+    values["kafka"]["storage"]["disk0"]["class"] = "standard".into();
+    let platform = installed(stand, NAMESPACE, &values)?;
+    Ok(Ward { cluster: &stand.cluster, platform })
+}
+
+/// Returns the keys for which a run asks.
+fn keys(run: Applier) -> Result<String> {
+    let log = run.ends(1, &["risk[replace-disk]"])?;
+    Ok(log.rsplit_once("pass --accept ").context("it names no key")?.1.trim().to_owned())
+}
+
+/// The edit that gives one disk of a component the class `fast`.
+struct Edit<'e> {
+    ward: &'e Ward<'e>,
+    platform: Platform,
+    keys: String,
+}
+
+impl<'e> Edit<'e> {
+    fn new(ward: &'e Ward, section: &str, disk: &str) -> Result<Edit<'e>> {
+        let platform = ward.platform.changed(&json!({ section: { "storage": { disk: { "class": "fast" } } } }));
+        Ok(Edit { keys: keys(Applier::of(ward.cluster, &platform, &[])?)?, ward, platform })
+    }
+
+    fn start(&self) -> Result<Applier> {
+        Applier::of(self.ward.cluster, &self.platform, &["--accept", &self.keys, "--accept", "static-volume"])
+    }
+
+    /// Checks the number of PVCs that have the new class or are being deleted.
+    fn has_replaced(&self, count: usize) -> Result<()> {
+        let claims = self.ward.cluster.api.list(&format!("/api/v1/namespaces/{NAMESPACE}/persistentvolumeclaims"))?;
+        let is_replaced = |claim: &&Value| {
+            claim["spec"]["storageClassName"] == "fast" || claim["metadata"]["deletionTimestamp"].is_string()
+        };
+        let names = Vec::from_iter(claims.iter().filter(is_replaced).map(|claim| &claim["metadata"]["name"]));
+        ensure!(names.len() == count, "not {count} PVCs are replaced, but {names:?}");
+        Ok(())
+    }
+
+    fn finish(&self) -> Result<()> {
+        let log = self.start()?.ends(0, &["has all its data back"])?;
+        ensure!(!log.contains("throttle"), "{log}");
+        self.has_replaced(3)
+    }
+}
+
+fn await_health(ward: &Ward) -> Result<()> {
+    ward.sh(&format!("cpgen status -n {NAMESPACE} --wait")).map(drop)
+}
+
+/// A class without volumes changes nothing. Then a run is killed while it holds the second controller down.
+pub(super) fn static_quorum(stand: &mut Stand) -> Result<String> {
+    let ward = ward(stand, json!({ "kraft": { "replicas": 3, "quorum": "static" } }))?;
+    under_writes(&ward.client()?, IMPATIENT, "three disks and a kill", || {
+        let edit = Edit::new(&ward, "kraft", "metadata")?;
+        let too_large = edit.platform.changed(&json!({ "kraft": { "storage": { "metadata": { "size": "2Ti" } } } }));
+        Applier::of(ward.cluster, &too_large, &["--accept", &edit.keys, "--timeout", "20s"])?
+            .ends(1, &["the trial of its new volume"])?;
+        edit.start()?.says(&["deleting pvc/metadata-orders-kraft-1"])?;
+        edit.finish()
+    })
+}
+
+/// After the controllers, a broker with damaged files gets a new disk, at a low throttle.
+pub(super) fn dynamic(stand: &mut Stand) -> Result<String> {
+    let ward = ward(
+        stand,
+        json!({ "kraft": { "replicas": 3, "quorum": "dynamic" }, "kafka": { "rebalance": { "throttle": "1Mi" } } }),
+    )?;
+    let client = ward.client()?;
+    client.make_topic("ballast", 3, 3)?;
+    client.fill("ballast", 60_000)?;
+    let throttles =
+        || client.tool("kafka-configs", &["--describe", "--entity-type", "topics", "--entity-name", "ballast"]);
+    under_writes(&client, IMPATIENT, "four disks", || {
+        Edit::new(&ward, "kraft", "metadata")?.finish()?;
+        let damage = "echo version=x >/var/lib/kafka/disk0/logs/meta.properties; kill 1";
+        ward.cluster.ask(&["exec", "-n", NAMESPACE, "orders-kafka-1", "--", "bash", "-c", damage])?;
+        wait("the crashes", Duration::from_secs(180), || {
+            ensure!(ward.pods()?[1]["status"]["containerStatuses"][0]["restartCount"].as_u64() > Some(1), "too few");
+            Ok(())
+        })?;
+        let restart = |more: &[&str]| {
+            Applier::command(
+                ward.cluster,
+                "restart",
+                &[&["orders-kafka-1", "-n", NAMESPACE, "--replace-disk"], more].concat(),
+            )
+        };
+        let accept = ["--accept", &keys(restart(&[])?)?];
+        let mut run = restart(&accept)?;
+        run.says(&["copying"])?;
+        wait("the throttle", Duration::from_secs(120), || {
+            throttles()?.find("throttled.replicas").context("there is none")
+        })?;
+        run.ends(0, &["are there;", "has all its data back"])?;
+        ensure!(!throttles()?.contains("throttled"), "the throttle has stayed");
+        restart(&accept)?.ends(1, &["pass --accept"])?;
+        await_health(&ward)
+    })
+}
+
+/// A second node fails while the third one is down for its new disk.
+pub(super) fn combined(stand: &mut Stand) -> Result<String> {
+    let ward = ward(stand, json!({ "kafka": { "roles": ["broker", "controller"] }, "kraft": null }))?;
+    let (client, edit) = (ward.client()?, Edit::new(&ward, "kafka", "disk0")?);
+    let killed = under_writes(&client, IMPATIENT, "two disks and a kill", || {
+        edit.start()?.says(&["deleting pvc/disk0-orders-kafka-1", "orders-kafka-1: copying"])?;
+        await_health(&ward)
+    })?;
+    let failed = under_writes(&client, ENDURING, "a second failure", || {
+        let (pods, mut run) = (ward.pods()?, edit.start()?);
+        run.says(&["  stopping orders-kafka-2"])?;
+        // Its shutdown needs the quorum.
+        wait("the end of the server", Duration::from_secs(120), || {
+            ward.cluster.java_of(&pods[2]).err().context("it runs")
+        })?;
+        ward.cluster.signal(&pods[0], "STOP")?;
+        run.ends(1, &["keeps its disk"])?;
+        edit.has_replaced(2)?;
+        ward.cluster.signal(&pods[0], "CONT")?;
+        await_health(&ward)?;
+        edit.finish()
+    })?;
+    Ok(format!("{killed} | {failed}"))
+}
+
+/// After a kill, the advice of `cpgen status` starts a server on its old disks.
+pub(super) fn zookeeper(stand: &mut Stand) -> Result<String> {
+    let zookeeper = json!({ "resources": { "requests": { "cpu": "20m" }, "limits": { "memory": "512Mi" } } });
+    let ward =
+        ward(stand, json!({ "platform": { "version": "7.9.2", "metadata": "zookeeper" }, "zookeeper": zookeeper }))?;
+    under_writes(&ward.client()?, IMPATIENT, "three servers and a kill", || {
+        let edit = Edit::new(&ward, "zookeeper", "data")?;
+        edit.start()?.says(&["  stopping orders-zookeeper-0"])?;
+        ward.sh(&ward.advice("finalizer", "keeps its successor back")?)?;
+        await_health(&ward)?;
+        edit.has_replaced(0)?;
+        edit.finish()
+    })
+}

@@ -1,0 +1,160 @@
+//! `cpgen restart POD --replace-disk`. The model fails a test if a PVC is deleted while its server may run.
+
+use super::*;
+use crate::apply::lab::wanted;
+use crate::support::memory::{End, text};
+
+/// A broker and a leading voter of each layout, with the PVCs that go.
+const NODES: [(Layout, &str, &str); 5] = [
+    (Layout::Separate, "orders-kafka-0 --replace-disk", "disk0-orders-kafka-0"),
+    (Layout::Separate, "orders-kraft-0 --replace-disk", "metadata-orders-kraft-0"),
+    (Layout::Combined, "orders-kafka-0 --replace-disk", "disk0-orders-kafka-0"),
+    (Layout::Zookeeper, "orders-kafka-0 --replace-disk", "disk0-orders-kafka-0"),
+    (Layout::Zookeeper, "orders-zookeeper-0 --replace-disk=data", "log-orders-zookeeper-0 data-orders-zookeeper-0"),
+];
+
+/// Returns the command with the keys that it asks for.
+#[track_caller]
+fn accepted(lab: &Lab, world: &mut World, words: &str) -> String {
+    let outcome =
+        lab.ends(world, &format!("restart {words} --accept replace-disk,delete-pvc"), 1, &["risk[replace-disk]"]);
+    assert_eq!(outcome.writes, 0);
+    format!("restart {words} --accept {}", wanted(&outcome.said).unwrap())
+}
+
+/// Checks that exactly these PVCs have gone, that no harm is done, and that no pod is left parked.
+#[track_caller]
+pub fn assert_erased(world: &mut World, claims: &str, said: &str) {
+    world.settle();
+    assert!(world.of_kind("Pod").all(|pod| text(pod, "/metadata/finalizers/0").is_empty()), "{said}");
+    let truth = world.truth();
+    assert_eq!((&*truth.erased.join(" "), &truth.harms[..]), (claims, &[][..]), "{said}");
+}
+
+#[test]
+fn a_disk_goes_once_wherever_the_run_is_killed() {
+    for (layout, words, claims) in NODES {
+        let (lab, mut start) = platform(layout, Shape::Usual);
+        let line = accepted(&lab, &mut start, words);
+        let mut world = start.clone();
+        let whole = lab.ends(&mut world, &line, 0, &["has all its data back"]);
+        assert!(world.truth().partitions.iter().all(|partition| partition.in_sync.len() == 3), "{}", whole.said);
+        assert_erased(&mut world, claims, &whole.said);
+        for writes in 1..=whole.writes {
+            let mut world = start.clone();
+            assert_eq!(lab.run(&mut world, &line, End::AfterWrites(writes)).code, None);
+            world.settle();
+            let is_parked = world.of_kind("Pod").any(|pod| pod["metadata"]["finalizers"][0].is_string());
+            let is_spent = !is_parked && !world.truth().erased.is_empty();
+            let said = lab.ends(&mut world, &line, is_spent.into(), &[]).said;
+            assert_erased(&mut world, claims, &said);
+            assert_eq!(world.truth().stopped.len(), 1, "{said}");
+        }
+    }
+}
+
+#[test]
+fn ctrl_c_and_any_other_run_let_the_node_start_on_its_old_disk() {
+    let (lab, mut start) = platform(Layout::Separate, Shape::Usual);
+    let line = accepted(&lab, &mut start, NODES[0].1);
+    let mut world = start.clone();
+    let said = lab.interrupt(&mut world, &line, "  stopping orders-kafka-0");
+    assert_erased(&mut world, "", &said);
+
+    lab.run(&mut start, &line, End::AfterWrites(2));
+    start.settle();
+    start.objects.retain(|name, _| name.kind != "lease");
+    assert_eq!(lab.ends(&mut start, "-f old.yaml --dry-run", 0, &["orders-kafka-0"]).writes, 0);
+    for other in ["-f old.yaml", "-f brokers.yaml"] {
+        let mut world = start.clone();
+        let said = lab.ends(&mut world, other, 0, &["releasing orders-kafka-0"]).said;
+        assert_erased(&mut world, "", &said);
+    }
+}
+
+#[test]
+fn no_pvc_goes_if_a_peer_fails_at_the_stop_or_the_node_falls_silent() {
+    for (layout, words, claims) in NODES {
+        let (lab, mut start) = platform(layout, Shape::Usual);
+        let line = accepted(&lab, &mut start, words);
+        let own = start.truth().find(words.split(' ').next().unwrap()).unwrap();
+        let of_peer =
+            small_failures(start.truth()).into_iter().filter(|faults| faults.len() == 1 && faults[0].0 == own + 2);
+        for faults in of_peer.chain([vec![(own, Lost)]]) {
+            let mut world = start.clone();
+            world.truth().faults_at_stop.clone_from(&faults);
+            let said = lab
+                .ends(&mut world, &format!("{line},needed-pod,unchecked-stop --timeout=20s"), 1, &["keeps its disk"])
+                .said;
+            assert_erased(&mut world, "", &format!("{faults:?}: {said}"));
+            if faults[0].1 == Frozen {
+                world.fail(&[(own + 2, Healthy)]);
+                world.settle();
+                let said = lab.ends(&mut world, &line, 0, &[]).said;
+                assert_erased(&mut world, claims, &said);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_sound_voter_needs_all_others_at_the_commit_and_a_damaged_one_a_majority() {
+    for (layout, words, claims) in [NODES[1], NODES[4]] {
+        let (lab, mut world) = platform(layout, Shape::FiveVoters);
+        let line = accepted(&lab, &mut world, words);
+        world.truth().trailing_voter = Some(world.truth().servers[7].id);
+        let said = lab.ends(&mut world, &line, 1, &["-4 is not seen to have all"]).said;
+        assert_erased(&mut world, "", &said);
+        world.fail(&[(7, Pending)]);
+        assert_eq!(lab.ends(&mut world, &line, 1, &["an empty voter needs all others"]).writes, 0);
+        world.fail(&[(3, Crashing)]);
+        let said = lab.ends(&mut world, &line, 0, &[]).said;
+        assert_erased(&mut world, claims, &said);
+    }
+}
+
+#[test]
+fn only_the_named_disk_goes() {
+    let (lab, mut world) =
+        platform_with(Layout::Separate, Shape::Usual, &json!({ "kafka": { "storage": { "disk1": {} } } }));
+    for words in ["orders-kafka-0 --replace-disk", "orders-kafka-0 --replace-disk=disk2", "kafka --replace-disk=disk1"]
+    {
+        lab.ends(&mut world, &format!("restart {words}"), 2, &["--replace-disk"]);
+    }
+    let line = accepted(&lab, &mut world, "orders-kafka-0 --replace-disk=disk1");
+    lab.ends(&mut world, &line.replace("=disk1", "=disk0"), 1, &["pass --accept"]);
+    let said = lab.ends(&mut world, &line, 0, &[]).said;
+    assert_erased(&mut world, "disk1-orders-kafka-0", &said);
+}
+
+#[test]
+fn a_refusal_names_its_cause_and_stops_no_pod() {
+    const CLAIM: &str = "persistentvolumeclaim/disk0-orders-kafka-0";
+    type Change = fn(&mut World);
+    let (lab, mut start) = platform(Layout::Separate, Shape::OneVoter);
+    lab.ends(&mut start, "restart orders-kraft-0 --replace-disk", 1, &["grow it to three voters"]);
+    let line = accepted(&lab, &mut start, NODES[0].1);
+    let changes: [(&str, Change); 7] = [
+        ("single-0 has no replica in sync elsewhere", |world| world.truth().add_partition("single", &[0], 1)),
+        ("pair-0 would be below min ISR", |world| world.truth().add_partition("pair", &[0, 1], 2)),
+        ("keeps its disk", |world| world.forbidden = &["pods/exec"]),
+        ("disruption budget", |world| world.is_budget_spent = true),
+        ("marked not to be deleted", |world| {
+            world.edit(CLAIM, |claim| claim["metadata"]["annotations"]["helm.sh/resource-policy"] = "keep".into())
+        }),
+        ("apply the larger size", |world| {
+            world.edit(CLAIM, |claim| claim["spec"]["resources"]["requests"]["storage"] = "9Ti".into())
+        }),
+        ("formatDisks", |world| {
+            world.edit("configmap/orders-kafka-live", |map| map["data"]["never-format"] = "".into())
+        }),
+    ];
+    for (words, change) in changes {
+        let mut world = start.clone();
+        change(&mut world);
+        world.settle();
+        let said = lab.ends(&mut world, &line, 1, &[words]).said;
+        assert_erased(&mut world, "", &said);
+        assert!(world.truth().stopped.is_empty(), "{said}");
+    }
+}
