@@ -3,7 +3,7 @@
 
 use crate::support::binary::{finish, repository};
 
-trials![; long: failures_in_every_state, failures_through_more_commands, interference_at_every_moment, interference_in_a_dense_sample, values_take_every_hostile_word, values_at_random_are_refused_or_rendered];
+trials![; long: failures_in_every_state, failures_through_more_commands, failures_at_every_write_of_a_class_change, interference_at_every_moment, interference_in_a_dense_sample, values_take_every_hostile_word, values_at_random_are_refused_or_rendered];
 
 fn interference_at_every_moment() {
     passes("apply::interference::", "fewer_brokers", ("CPGEN_INTERFERENCE", "1"));
@@ -20,6 +20,10 @@ fn failures_in_every_state() {
 
 fn failures_through_more_commands() {
     passes("apply::failures::commands::", "with_zookeeper", ("CPGEN_FAILURES", "20"));
+}
+
+fn failures_at_every_write_of_a_class_change() {
+    passes("apply::failures::classes::after_a_kill", "a_revert_needs_its_own_keys", ("CPGEN_LONG", "1"));
 }
 
 fn values_take_every_hostile_word() {

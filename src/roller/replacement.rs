@@ -29,6 +29,11 @@ impl Replacement {
         Replacement { name: node.name.clone(), is_damaged, commit_mark: None }
     }
 
+    /// For a disk that goes only because of an edit. It counts as sound, whatever its node does.
+    pub fn of_edit(name: &str) -> Replacement {
+        Replacement { name: name.to_owned(), is_damaged: false, commit_mark: None }
+    }
+
     /// Returns why the node must not stop for it.
     pub fn obstacle_before_stop(&self, platform: &Platform) -> Option<String> {
         let Some(index) = platform.find(&self.name) else { return Some(format!("{} is gone", self.name)) };

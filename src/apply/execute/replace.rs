@@ -82,7 +82,10 @@ impl Executor<'_, '_, '_> {
             let is_stale = session.begin_look();
             let sight = look(session)?;
             let (node, live) = find(pod, &sight).ok_or_else(|| changed(name, session.options))?;
-            let replacement = begun.insert(Replacement::of(node, &sight.platform));
+            let replacement = begun.insert(match swap.needs_trial {
+                true => Replacement::of_edit(name),
+                false => Replacement::of(node, &sight.platform),
+            });
             if pod::is_stopping(live) {
                 return if is_parked(live) {
                     Ok(None)

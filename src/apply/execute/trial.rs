@@ -38,10 +38,10 @@ impl Executor<'_, '_, '_> {
             }
         }
         for swap in &tried {
-            let (index, pod) = running(swap, &sight)?;
+            let pod = running(swap, &sight)?;
             // A node that waits for a volume is an obstacle to all others, until its own turn.
             if tried.len() == swaps.nodes.len()
-                && let Some(obstacle) = Replacement::of(index, &sight.platform).obstacle_before_stop(&sight.platform)
+                && let Some(obstacle) = Replacement::of_edit(&swap.pod).obstacle_before_stop(&sight.platform)
             {
                 return Err(refusal(&swap.pod, &obstacle));
             }
@@ -50,7 +50,7 @@ impl Executor<'_, '_, '_> {
         }
         let mut objections = Vec::new();
         for swap in tried.into_iter().filter(|swap| !trial::has_used_static_volume(swap)) {
-            let claims = self.try_volumes(swap, running(swap, &sight)?.1, mode, waiter)?;
+            let claims = self.try_volumes(swap, running(swap, &sight)?, mode, waiter)?;
             if claims.is_empty() || !claims.iter().all(|claim| Pvc(claim).is_provisioned()) {
                 swap.claims
                     .iter()
@@ -89,14 +89,14 @@ impl Executor<'_, '_, '_> {
     }
 }
 
-fn running<'s>(swap: &DiskSwap, sight: &'s Sight) -> Result<(usize, &'s Value)> {
-    let found = sight.platform.find(&swap.pod).and_then(|index| Some((index, sight.pod(index)?)));
+fn running<'s>(swap: &DiskSwap, sight: &'s Sight) -> Result<&'s Value> {
+    let found = sight.platform.find(&swap.pod).and_then(|index| sight.pod(index));
     found.ok_or_else(|| refusal(&swap.pod, "it has no pod now"))
 }
 
 /// Fails unless the data of each disk fits its successor.
 pub fn check_room(swap: &DiskSwap, sight: &Sight, session: &Session) -> Result<()> {
-    let (_, pod) = running(swap, sight)?;
+    let pod = running(swap, sight)?;
     for (_, template) in swap.templates() {
         let (name, size) = (pod::name(template), Pvc(template).requested_size());
         let path = pod::disks(pod).into_iter().find(|disk| disk.name == name).map_or("", |disk| disk.path);

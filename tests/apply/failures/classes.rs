@@ -70,7 +70,8 @@ fn each_node_gets_its_new_disk_once() {
 fn after_a_kill_the_run_resumes_and_a_revert_needs_its_own_keys() {
     let (lab, mut start) = edited(Layout::Combined, Shape::Usual, BROKERS, fast());
     let line = with_keys(&lab, &mut start, "-f new.yaml");
-    for writes in 1..=lab.ends(&mut start.clone(), &line, 0, &[]).writes {
+    let stride = if std::env::var_os("CPGEN_LONG").is_some() { 1 } else { 5 };
+    for writes in (1..=lab.ends(&mut start.clone(), &line, 0, &[]).writes).step_by(stride) {
         let mut killed = start.clone();
         assert_eq!(lab.run(&mut killed, &line, End::AfterWrites(writes)).code, None);
         let mut world = killed.clone();
@@ -125,6 +126,7 @@ fn nothing_changes_unless_all_nodes_would_get_a_volume_with_room() {
         let (lab, mut world) = edited(Layout::Separate, shape, disk, fast());
         let line = with_keys(&lab, &mut world, "-f new.yaml");
         change(&mut world);
+        world.settle();
         let said = lab.ends(&mut world, &line, 1, &[words]).said;
         lab.assert_complete(&world, "old", &said);
         assert!(world.truth().stopped.is_empty(), "{said}");

@@ -368,7 +368,7 @@ fn a_platform_of_0_5_that_kubectl_has_applied_rolls_by_the_same_facts() {
     let line = format!("-f {release}/values/zookeeper.yaml --set kafka.podAnnotations.a=b");
     world.fail(&[(1, Lagging)]);
     world.fail(&[(3, Frozen), (4, Frozen)]);
-    run(&lab, &mut world, &line, 1, "", "has no leader");
-    world.fail(&[(3, Healthy), (4, Healthy)]);
-    run(&lab, &mut world, &line, 0, "legacy-kafka-1 legacy-kafka-2 legacy-kafka-0", "complete");
+    // ZooKeeper gets a new start script, so its frozen servers go first, and no broker stops before it has a leader.
+    let order = "legacy-zookeeper-1 legacy-zookeeper-0 legacy-kafka-1 legacy-zookeeper-2 legacy-kafka-2 legacy-kafka-0";
+    run(&lab, &mut world, &line, 0, order, "has no leader");
 }
