@@ -295,6 +295,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>traffic</id>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>traffic</classifier>
+              <includes><include>dev/cpgen/traffic/**</include></includes>
+              <archive>
+                <manifestEntries><Premain-Class>dev.cpgen.traffic.Agent</Premain-Class></manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
             <id>mbeans</id>
             <goals><goal>jar</goal></goals>
             <configuration>

@@ -116,7 +116,10 @@ impl Host for System {
         loop {
             match lines.recv_timeout(TICK) {
                 Err(RecvTimeoutError::Timeout) if !self.is_interrupted() => {}
-                line => return line.ok()??.ok(),
+                line => {
+                    screen::note_line();
+                    return line.ok()??.ok();
+                }
             }
         }
     }

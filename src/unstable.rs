@@ -1,6 +1,8 @@
 //! What cpgen's own tests need of its private modules. Any version may change it.
 
 use crate::cluster::{Kubectl, Result};
+pub use crate::monitoring::errors::{ErrorClass, ErrorCode};
+pub use crate::observe::revision::of_stateful_set as revision_of;
 use crate::observe::{Depth, Sight};
 use crate::roller::Platform;
 

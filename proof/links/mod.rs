@@ -8,7 +8,7 @@ use crate::real::build::cache::{Inputs, artefact};
 use crate::real::build::command::{command, run};
 use crate::support::binary::{Folder, finish, project};
 
-trials![the_jars_link_against_each_supported_kafka];
+trials![the_jars_link_against_each_supported_kafka, the_table_has_every_error_of_the_protocol];
 
 type Minor = (u32, u32);
 
@@ -128,4 +128,14 @@ fn the_jars_link_against_each_supported_kafka() {
         }
     }
     assert!(broken.is_empty(), "mend these, or name their guard in proof/links/newer.txt:\n{}", broken.join("\n"));
+}
+
+fn the_table_has_every_error_of_the_protocol() {
+    let (folder, newest) = (download(), KAFKAS.rsplit(' ').next().expect("a version"));
+    let jars = libraries(newest).into_iter().map(|[_, name, version]| folder.join(format!("{name}-{version}.jar")));
+    let mut java = crate::java::command();
+    java.arg("-cp").arg(std::env::join_paths(jars).expect("a class path")).arg(project("proof/links/ErrorCodes.java"));
+    let known = cpgen::unstable::ErrorCode::all().iter().map(|error| format!("{} {}\n", error.code, error.name));
+    let run = finish(java, b"");
+    assert_eq!(run.stdout, String::from_iter(known), "src/monitoring/errors.tsv: {}", run.stderr);
 }

@@ -72,6 +72,26 @@ KafkaWritesSlow:
   silent:
     'kafka_network_requestmetrics_totaltimems{pod="orders-kafka-0",request="Produce",quantile="0.99"}': 1500x40
     'kafka_network_requestmetrics_requestspersec{pod="orders-kafka-0",request="Produce"}': 100x40
+KafkaClientErrors:
+  after: 25
+  fires: { 'kafka_network_requestmetrics_errorspersec{pod="orders-kafka-0",request="Produce",error="MESSAGE_TOO_LARGE"}': 0+5x40 }
+  # Rebalances, newer clients, and a roll of 15 minutes.
+  silent:
+    'kafka_network_requestmetrics_errorspersec{pod="orders-kafka-0",request="Heartbeat",error="REBALANCE_IN_PROGRESS"}': 0+5x40
+    'kafka_network_requestmetrics_errorspersec{pod="orders-kafka-0",request="ApiVersions",error="UNSUPPORTED_VERSION"}': 0+5x40
+    'kafka_network_requestmetrics_errorspersec{pod="orders-kafka-0",request="Produce",error="NOT_LEADER_OR_FOLLOWER"}': 0+5x15 75x25
+KafkaLoginsFail:
+  after: 25
+  fires: { 'kafka_server_socketservermetrics_failed_authentication_rate{pod="orders-kafka-0",listener="APPS"}': 0.2x40 }
+  silent: { 'kafka_server_socketservermetrics_failed_authentication_rate{pod="orders-kafka-0",listener="APPS"}': 0x20 1 0x20 }
+KafkaClientsThrottled:
+  after: 25
+  fires:
+    'kafka_network_requestmetrics_throttletimems{pod="orders-kafka-0",request="Produce",quantile="0.999"}': 1500x40
+    'kafka_network_requestmetrics_requestspersec{pod="orders-kafka-0",request="Produce"}': 0+100x40
+  silent:
+    'kafka_network_requestmetrics_throttletimems{pod="orders-kafka-0",request="Produce",quantile="0.999"}': 1500x40
+    'kafka_network_requestmetrics_requestspersec{pod="orders-kafka-0",request="Produce"}': 100x40
 KafkaCompactionStopped:
   after: 20
   fires: { 'kafka_log_logcleaner_deadthreadcount{pod="orders-kafka-0"}': 1x30 }

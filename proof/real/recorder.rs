@@ -64,7 +64,8 @@ fn shrunk(mut object: Value) -> Value {
     json_patch::merge(&mut object, &json!({ "metadata": { "annotations": annotations } }));
     for part in ["data", "binaryData"] {
         for (key, value) in object.get_mut(part).and_then(Value::as_object_mut).into_iter().flatten() {
-            if key != "values.yaml" && value.as_str().is_some_and(|text| text.len() > 200) {
+            if key != "values.yaml" && !key.starts_with("state-") && value.as_str().is_some_and(|text| text.len() > 200)
+            {
                 *value = "".into();
             }
         }

@@ -71,7 +71,11 @@ pub(crate) struct Options {
 impl Options {
     /// Says how the user repeats this run.
     fn repeat(&self) -> &'static str {
-        if self.is_runner { "restart the runner" } else { "run the same command" }
+        if self.is_runner {
+            "run the runner again (sync the Application, or under Flux delete this Job)"
+        } else {
+            "run the same command"
+        }
     }
 }
 

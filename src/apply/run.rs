@@ -27,7 +27,7 @@ use super::{Error, Options, Result};
 use crate::cluster::Kubectl;
 use crate::observe::health::Drift;
 use crate::observe::roll::parking::is_parked;
-use crate::observe::{self, Depth, Sight, history::Outcome};
+use crate::observe::{self, Depth, Sight};
 use crate::plan::State;
 
 /// Runs a command. `name` is that of the platform, for a goal without objects.
@@ -120,9 +120,8 @@ impl Run<'_> {
             }
             let Some(route) = self.present(&course)? else { return Ok(()) };
             let mut history = History::new(self.session, route.span(course.rollback_to));
-            let standing = self
-                .carry_out(&course, route, snapshot, &mut history)
-                .inspect_err(|_| history.end(Outcome::Stopped))?;
+            let standing =
+                self.carry_out(&course, route, snapshot, &mut history).inspect_err(|error| history.stop(error))?;
             if !options.is_dry_run {
                 self.store.tidy();
             }
@@ -203,7 +202,12 @@ impl Run<'_> {
         if !self.goal.objects().iter().any(|object| observe::pod::is_watcher(&object.value)) {
             return Ok(Drift::default());
         }
-        let inspect = || observe::drift(cluster.kubectl, &cluster.namespace, &cluster.platform).unwrap_or_default();
+        let inspect = || {
+            let drift = observe::drift(cluster.kubectl, &cluster.namespace, &cluster.platform);
+            drift
+                .inspect_err(|error| console.say(format!("warning: the check for drift has failed: {error}")))
+                .unwrap_or_default()
+        };
         let drift = inspect();
         let Some(decision) = decide::repair(&drift, self.goal.objects(), standing) else { return Ok(drift) };
         decision.description.iter().for_each(|line| console.quote(line));

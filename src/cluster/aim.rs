@@ -6,8 +6,9 @@ use super::Target;
 
 /// The commands of cpgen that take `--field-manager`, and the others that reach a cluster.
 const APPLYING: [&str; 2] = ["cpgen apply", "cpgen rollback"];
-const CONNECTING: [&str; 8] = [
+const CONNECTING: [&str; 9] = [
     "kubectl",
+    "flux",
     "cpgen forward",
     "cpgen history",
     "cpgen report",
@@ -36,6 +37,10 @@ impl Aim {
     pub fn command(&self, line: &str) -> String {
         if let Some((first, others)) = line.split_once(" && ") {
             return format!("{} && {}", self.command(first), self.command(others));
+        }
+        if line.starts_with("helm ") {
+            let renamed = self.connection.strip_prefix(" --context").map(|rest| format!(" --kube-context{rest}"));
+            return format!("{line}{}", renamed.as_ref().unwrap_or(&self.connection));
         }
         let is_among = |starts: &[&str]| {
             starts

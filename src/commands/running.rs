@@ -51,6 +51,7 @@ pub fn connect(target: Target, options: &Options, output: &mut Output) -> Result
         return Err(Failure::Usage("there is no terminal to ask on; pass --yes, or --dry-run".to_owned()));
     }
     let process = Process::pinned(target).map_err(|error| of_kubectl(&error))?;
+    crate::terminal::screen::keep_talking();
     Ok((cluster::connect(process, &host), host))
 }
 

@@ -12,6 +12,7 @@ use super::part::format::Seconds;
 use super::resolved::{
     Context, Instance, METRICS, STATEFUL_SET, TemplateObject, check_keys, check_labels, platform_labels,
 };
+use crate::monitoring::errors::{ErrorCode, UNJUDGED_REQUESTS};
 use crate::monitoring::{Alert, Part, Scope, alerts, dashboards, levels, rules, threshold, word};
 
 /// How Confluent's dashboards call the components, in the label `job`.
@@ -147,6 +148,10 @@ fn scope(context: &Context, instances: &[Instance]) -> Scope {
         ("NAMESPACE".to_owned(), Some(within("namespace"))),
         ("EXPORTED_NAMESPACE".to_owned(), Some(within("exported_namespace"))),
         ("QUEUE".to_owned(), Some(queue.to_owned())),
+        (
+            "CLIENT_ERRORS".to_owned(),
+            Some(format!("error!~\"{}\",request!~\"{UNJUDGED_REQUESTS}\"", ErrorCode::normal_pattern())),
+        ),
         ("BEHIND".to_owned(), Some(behind.to_string())),
     ]);
     let part = |instance: &&Instance| Part {

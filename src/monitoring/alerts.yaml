@@ -7,6 +7,7 @@
 #   LEVELS                       selects what is recorded of service levels
 #   REPLICAS, QUEUE              numbers from the values
 #   BEHIND                       the threshold of the alert KafkaConsumersBehind
+#   CLIENT_ERRORS                selects the errors that errors.tsv does not call normal
 #   THRESHOLD                    `threshold`, which `monitoring.alerts.thresholds` overrides
 # docs/alerts.md says for each alert what to do.
 
@@ -104,6 +105,33 @@
     kafka_network_requestmetrics_totaltimems{${KAFKA},request="Produce",quantile="0.99"} > ${THRESHOLD}
     and on (pod) sum by (pod) (rate(kafka_network_requestmetrics_requestspersec{${KAFKA},request="Produce"}[5m])) > 0
   summary: One of 100 writes to broker {{ $labels.pod }} takes longer than {{ $value }} ms.
+
+- alert: KafkaClientErrors
+  severity: warning
+  for: 15m
+  threshold: 0
+  # A long roll causes errors for just as long.
+  expr: >-
+    sum by (request, error) (rate(kafka_network_requestmetrics_errorspersec{${KAFKA},${CLIENT_ERRORS}}[5m])) > ${THRESHOLD}
+    unless on () sum(max_over_time(kafka_server_replicamanager_underreplicatedpartitions{${KAFKA}}[5m])) > 0
+    unless on () sum(max_over_time(kafka_server_replicamanager_reassigningpartitions{${KAFKA}}[5m])) > 0
+  summary: Brokers keep answering {{ $labels.request }} requests with {{ $labels.error }}.
+
+- alert: KafkaLoginsFail
+  severity: warning
+  for: 15m
+  threshold: 0
+  expr: sum by (listener) (avg_over_time(kafka_server_socketservermetrics_failed_authentication_rate{${KAFKA}}[5m])) > ${THRESHOLD}
+  summary: Logins or TLS handshakes keep failing on the listener {{ $labels.listener }}.
+
+- alert: KafkaClientsThrottled
+  severity: warning
+  for: 15m
+  threshold: 100
+  expr: >-
+    max by (request) (kafka_network_requestmetrics_throttletimems{${KAFKA},request=~"Produce|FetchConsumer",quantile="0.999"} > ${THRESHOLD}
+    and on (pod, request) sum by (pod, request) (rate(kafka_network_requestmetrics_requestspersec{${KAFKA}}[5m])) > 0)
+  summary: Quotas delay {{ $labels.request }} requests by up to {{ $value }} ms.
 
 - alert: KafkaCompactionStopped
   severity: warning

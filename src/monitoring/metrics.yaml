@@ -63,6 +63,9 @@
     kafka_network_requestmetrics_totaltimems:
       bean: kafka.network:type=RequestMetrics,name=TotalTimeMs
       means: Time from a request to its answer
+    kafka_network_requestmetrics_throttletimems:
+      bean: kafka.network:type=RequestMetrics,name=ThrottleTimeMs
+      means: Time for which a quota delays a client
     kafka_network_requestmetrics_requestqueuetimems:
       bean: kafka.network:type=RequestMetrics,name=RequestQueueTimeMs
       means: Time that a request waits for a thread

@@ -3,6 +3,7 @@
 
 mod alerts;
 mod dashboards;
+pub(crate) mod errors;
 mod metrics;
 mod objectives;
 mod scope;

@@ -1,6 +1,6 @@
 //! What to do about a cause that Kubernetes or a log names.
 
-use super::health::Kind;
+use super::health::{Kind, Remedy};
 
 /// A cause that users meet often.
 pub struct Advice {
@@ -8,25 +8,33 @@ pub struct Advice {
     /// The cause has all of these texts, in any case.
     signs: &'static [&'static str],
     pub fix: &'static str,
+    pub remedy: Option<&'static Remedy>,
     /// Empty if a look at the pod is the best next step. `NAMESPACE` stands for that of the platform.
     pub next: &'static str,
 }
 
 const fn advice(kind: Kind, signs: &'static [&'static str], fix: &'static str, next: &'static str) -> Advice {
-    Advice { kind, signs, fix, next }
+    let remedy: Option<&Remedy> = match kind {
+        Kind::DiskFull => Some(&Remedy::StagedChange),
+        Kind::MissingConfigmap | Kind::MissingServiceAccount => Some(&Remedy::Reapply),
+        Kind::MissingSecret | Kind::MissingStorageClass | Kind::ClusterId => None,
+        _ => Some(&Remedy::Change),
+    };
+    Advice { kind, signs, fix, remedy, next }
 }
 
-const CLASS: &str = "Correct the property that names this class, or add its jar. Then apply again.";
+const CLASS: &str = "Correct the property that names this class, or add its jar.";
 const SECRET: &str = "Create the Secret with this key. The pod then starts by itself.";
-pub const GROW_DISK: &str = "Raise `size` of this disk in the values and apply them. Then shorten the retention.";
-const MAPPED_FILE: &str = "Java fails like this when the disk of a memory-mapped index is full. Raise `size` of the disk, and apply the values.";
+pub const GROW_DISK: &str = "Raise `size` of this disk, and shorten the retention once it has room.";
+const MAPPED_FILE: &str =
+    "Java fails like this when the disk of a memory-mapped index is full. Raise `size` of the disk.";
 const FOREIGN_DISK: &str = "This pod has a volume of another cluster. Bind its own volume again, and keep the cluster id. An empty disk \
                             would lose the records that only this pod has.";
 pub const OTHER_CLUSTER_ID: &str =
     "All disks have the same other id. Set `kraft.clusterId` to the one after `but read`.";
 const OWNER: &str =
     "The pod's user may not write to its volume. Correct the owner and mode of the files, or set `fsGroup`.";
-pub const MORE_MEMORY: &str = "Raise `resources.limits.memory`, or lower `heap`. Then apply again.";
+pub const MORE_MEMORY: &str = "Raise `resources.limits.memory`, or lower `heap`.";
 
 /// The first match counts.
 const ADVICE: &[Advice] = &[
@@ -53,16 +61,11 @@ const ADVICE: &[Advice] = &[
     advice(Kind::MissingSecret, &["there is no secret", "with the key"], SECRET, ""),
     advice(Kind::MissingSecret, &["non-existent secret key"], SECRET, ""),
     advice(Kind::MissingSecret, &["couldn't find key", "in secret"], SECRET, ""),
-    advice(
-        Kind::MissingConfigmap,
-        &["configmap \"", "not found"],
-        "Apply the values again, or create the ConfigMap.",
-        "",
-    ),
+    advice(Kind::MissingConfigmap, &["configmap \"", "not found"], "If the ConfigMap is your own, create it.", ""),
     advice(
         Kind::MissingStorageClass,
         &["storageclass", "not found"],
-        "Create the StorageClass. An existing PVC cannot move to another class.",
+        "Create the StorageClass.",
         "kubectl get storageclass",
     ),
     advice(
@@ -107,14 +110,14 @@ const ADVICE: &[Advice] = &[
     advice(
         Kind::MissingServiceAccount,
         &["serviceaccount \"", "not found"],
-        "Apply the values again, or create it.",
+        "If the ServiceAccount is your own, create it.",
         "",
     ),
     advice(Kind::ClusterId, &["invalid cluster.id"], FOREIGN_DISK, ""),
     advice(Kind::ClusterId, &["inconsistentclusterid"], FOREIGN_DISK, ""),
     advice(Kind::DiskPermission, &["accessdeniedexception", "/var/lib/"], OWNER, ""),
     advice(Kind::DiskPermission, &["permission denied", "/var/lib/"], OWNER, ""),
-    advice(Kind::Configuration, &["configexception"], "Correct the property, and apply the values.", ""),
+    advice(Kind::Configuration, &["configexception"], "Correct the property.", ""),
 ];
 
 pub fn about(cause: &str) -> Option<&'static Advice> {

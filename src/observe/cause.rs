@@ -19,6 +19,9 @@ const MOST_CHARACTERS: usize = 400;
 /// How the text begins if there is no evidence. What follows is no cause.
 pub const UNKNOWN: &str = "the cause is unknown";
 
+pub const STARTING: &str = "it is starting";
+/// A start without any complaint is normal for so long, if its log advances.
+const LONGEST_START_SECONDS: i64 = 600;
 /// A container that has run for so long is explained by its own run, and not by the one before.
 const START_SECONDS: i64 = 60;
 
@@ -41,6 +44,8 @@ pub enum Trouble {
     StartsTooSlowly,
     /// Its start script waits for other pods.
     Waits,
+    /// It is in its first start, and nothing has failed.
+    Starts,
     NotReady,
     /// It checks its logs after an unclean shutdown.
     Recovers,
@@ -87,6 +92,15 @@ fn culprit(pod: &Value) -> Option<Container<'_>> {
 pub fn onset(pod: &Value) -> Option<i64> {
     let started = culprit(pod).and_then(|container| pod::seconds(container.started_at()));
     pod::readiness_changed(pod).max(started)
+}
+
+/// True if the container of a pod has run for less than `seconds`, and has neither failed nor been Ready.
+pub fn is_in_first_start(pod: &Value, seconds: i64, now: i64) -> bool {
+    let started = culprit(pod)
+        .filter(|container| container.restarts() == 0)
+        .and_then(|container| pod::seconds(container.started_at()));
+    started
+        .is_some_and(|started| now - started < seconds && pod::readiness_changed(pod) <= Some(started + DELAY_SECONDS))
 }
 
 /// Returns the end of a container, if that explains why its pod is not Ready now.
@@ -239,7 +253,15 @@ impl Inquiry<'_> {
                 return self.by_log(Trouble::NotReady, Quote { text: format!("{symptom}its log says: {text}"), time });
             }
         }
-        probe.map_or_else(|| self.unknown(Trouble::NotReady, ""), |probe| self.by_event(Trouble::NotReady, probe))
+        let last_sign = self.log().and_then(Log::last_time).or(pod::seconds(container.started_at()));
+        let advances = last_sign.is_some_and(|time| self.now - time < START_SECONDS);
+        match probe {
+            Some(probe) => self.by_event(Trouble::NotReady, probe),
+            None if advances && is_in_first_start(self.pod, LONGEST_START_SECONDS, self.now) => {
+                self.by_state(Trouble::Starts, STARTING)
+            }
+            None => self.unknown(Trouble::NotReady, ""),
+        }
     }
 
     /// Explains a container that its startup probe has ended. A lasting complaint says why it has not started.

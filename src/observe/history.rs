@@ -12,13 +12,16 @@ pub const LABEL: &str = "cpgen.dev/history";
 const FORMAT: &str = "1";
 
 /// One state that a run has led to, or has tried to. A new field needs a default.
-#[derive(Clone, Default, PartialEq, Deserialize, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Revision {
     pub number: u64,
     /// The version of cpgen that has written it.
     pub version: String,
     pub result: Outcome,
+    /// Why its run has stopped. Versions up to 0.5 leave it empty.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub reason: String,
     /// What differs from the revision before.
     pub changes: Vec<String>,
     /// The points of no return that the way here has passed.
@@ -48,7 +51,7 @@ pub struct Revision {
     pub values: String,
 }
 
-#[derive(Clone, Copy, Default, PartialEq, Deserialize, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Outcome {
     /// Its run goes on, or has been killed or interrupted.
@@ -117,6 +120,12 @@ impl Revision {
             }
         })
     }
+}
+
+/// Returns the latest revision among the ConfigMaps of a namespace.
+pub(super) fn latest(config_maps: &[&Value], platform: &str) -> Option<Revision> {
+    let own = config_maps.iter().filter(|map| map["metadata"]["labels"][LABEL] == platform);
+    own.filter_map(|map| Revision::of(map)).max_by_key(|revision| revision.number)
 }
 
 /// Returns the revisions, the oldest first.

@@ -16,3 +16,7 @@ pub const CERTIFICATE_DAYS: i64 = 14;
 pub const TRANSACTION_SECONDS: u64 = 60;
 /// A server that uses so much of its limit of open files is about to fail.
 pub const OPEN_FILES_PERCENT: u64 = 95;
+/// A broker whose typical write takes so long gets a warning. The alert KafkaWritesSlow judges the slowest of 100 writes instead.
+pub const SLOW_WRITE_MILLIS: u64 = 250;
+/// A warning, and the alert KafkaClientsThrottled.
+pub const THROTTLE_MILLIS: u64 = 100;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::log::root_of_trace;
+use super::traffic::Window;
 use crate::manifest::json::text;
 
 /// The state of a connector, and of a task. From the REST API they also have the label `cause`.
@@ -26,7 +27,10 @@ pub const RAFT_LEADER: &str = "kafka_server_raft_metrics_current_leader";
 pub const APPLY_LAG: &str = "kafka_controller_kafkacontroller_lastappliedrecordlagms";
 
 #[derive(Clone, Debug, Default)]
-pub struct Metrics(BTreeMap<String, Vec<Sample>>);
+pub struct Metrics {
+    series: BTreeMap<String, Vec<Sample>>,
+    pub(super) windows: Vec<Window>,
+}
 
 #[derive(Clone, Debug)]
 pub struct Sample {
@@ -42,21 +46,21 @@ impl Sample {
 
 impl Metrics {
     pub fn samples(&self, name: &str) -> &[Sample] {
-        self.0.get(name).map_or(&[], Vec::as_slice)
+        self.series.get(name).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the sum of a series, or `None` if the process does not report it.
     pub fn count(&self, name: &str) -> Option<u64> {
-        self.0.get(name).map(|samples| samples.iter().map(|sample| sample.value).sum::<f64>() as u64)
+        self.series.get(name).map(|samples| samples.iter().map(|sample| sample.value).sum::<f64>() as u64)
     }
 
     pub fn has_prefix(&self, prefix: &str) -> bool {
-        self.0.keys().any(|name| name.starts_with(prefix))
+        self.series.keys().any(|name| name.starts_with(prefix))
     }
 
     fn add<'t>(&mut self, name: &str, labels: impl IntoIterator<Item = (&'t str, &'t str)>, value: f64) {
         let labels = labels.into_iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
-        self.0.entry(name.to_owned()).or_default().push(Sample { labels, value });
+        self.series.entry(name.to_owned()).or_default().push(Sample { labels, value });
     }
 
     /// Reads the text format of Prometheus.
@@ -68,7 +72,7 @@ impl Metrics {
                 continue;
             };
             let (name, labels) = series.split_once('{').unwrap_or((series, ""));
-            metrics.0.entry(name.to_owned()).or_default().push(Sample { labels: labels_of(labels), value });
+            metrics.series.entry(name.to_owned()).or_default().push(Sample { labels: labels_of(labels), value });
         }
         metrics
     }
@@ -79,6 +83,10 @@ impl Metrics {
         let replies: Vec<Value> = lines.map(|line| serde_json::from_str(line).ok()).collect::<Option<_>>()?;
         let mut metrics = Metrics::default();
         for (mbean, attributes) in replies.iter().filter_map(|reply| reply["value"].as_object()).flatten() {
+            if let Some(window) = Window::of_mbean(mbean, attributes) {
+                metrics.windows.push(window);
+                continue;
+            }
             // Jolokia puts an error message in the place of an attribute that its policy hides.
             if let Some(state) = attributes["current-state"].as_str().filter(|state| !state.contains(' ')) {
                 metrics.add(RAFT_STATE, [("state", state)], 1.0);

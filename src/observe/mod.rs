@@ -5,8 +5,10 @@
 
 mod advice;
 pub(crate) mod autoscaling;
+pub(crate) mod backlog;
 mod cause;
 mod certificate;
+mod declarations;
 mod dial;
 mod events;
 mod fact;
@@ -24,10 +26,12 @@ mod read;
 pub(crate) mod record;
 mod recovery;
 pub(crate) mod resize;
+pub(crate) mod revision;
 pub(crate) mod roll;
 pub(crate) mod rollout;
 pub(crate) mod sidecar;
 pub(crate) mod source;
+mod traffic;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -68,6 +72,10 @@ pub(crate) struct Observation {
     pub record: Fact<Option<Value>>,
     /// The Lease of `cpgen apply`.
     pub lock: Fact<Option<Value>>,
+    /// The latest revision of `cpgen apply`. It is read from [`Depth::Clients`] on.
+    pub last_run: Option<history::Revision>,
+    /// They are read only if a client has trouble.
+    pub declarations: declarations::Declarations,
     pub evidence: Evidence,
     /// What the running processes report, by pod.
     pub readings: BTreeMap<String, Fact<Metrics>>,
@@ -101,6 +109,10 @@ pub(crate) struct Evidence {
     pub logs: BTreeMap<String, Fact<Log>>,
     /// The current logs of starting brokers, where `logs` has another or none. Only the roller reads them.
     pub start_logs: BTreeMap<String, Fact<Log>>,
+    /// What the logs of a few brokers say about clients in the last minute.
+    pub client_events: Vec<log::clients::ClientEvent>,
+    /// Why one of those logs could not be read.
+    pub unread_client_log: Option<Reason>,
     /// Why a stopping pod waits, by pod.
     pub holds: BTreeMap<String, String>,
     /// The seconds until its hook gives up, by pod.
@@ -188,8 +200,10 @@ impl Observation {
         self.record.known()?.as_ref()
     }
 
-    fn has_recorded_values(&self) -> bool {
-        self.stored_record().is_some() && self.stage().is_none()
+    /// True if a pod stops, or has started or failed so recently that the metrics and the watcher may still show that.
+    fn has_just_changed(&self, pod: &Value) -> bool {
+        let is_recent = |time| self.time - time <= traffic::WINDOW_SECONDS + 15;
+        pod::is_stopping(pod) || pod::readiness_changed(pod).is_some_and(is_recent)
     }
 
     fn stage(&self) -> Option<&str> {

@@ -11,7 +11,7 @@ use crate::manifest::json::text;
 pub const LABEL: &str = "cpgen.dev/apply";
 
 /// Names values that are spread over ConfigMaps of their own.
-#[derive(Clone, PartialEq, Deserialize, Serialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
 pub struct Spread {
     /// A checksum of the packed values.
     pub id: String,

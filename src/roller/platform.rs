@@ -41,7 +41,7 @@ pub struct Node {
     pub is_ready: bool,
     /// True if its server has started, and may fail that probe only in order to close the disruption budget.
     pub may_close_budget: bool,
-    /// True if all Ready pods of its workload have been so for `minReadySeconds`.
+    /// True if it has been Ready for `minReadySeconds`.
     pub is_settled: bool,
     pub is_stopping: bool,
     pub recovers_logs: bool,

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="utf-8"?>
-<!-- Only what probes, start scripts and the Jobs of plans read. -->
+<!-- Only what probes, start scripts, the Jobs of plans and `cpgen status` read. -->
 <restrict>
   <http>
     <method>get</method>
@@ -17,6 +17,10 @@
     <mbean>
       <name>kafka.controller:type=KafkaController,name=*</name>
       <attribute mode="read">Value</attribute>
+    </mbean>
+    <mbean>
+      <name>kafka.cpgen:type=Clients,*</name>
+      <attribute mode="read">*</attribute>
     </mbean>
     <mbean>
       <name>kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0</name>

@@ -19,6 +19,7 @@ mod owners;
 mod partial;
 mod passwords;
 mod pruning;
+mod remedies;
 mod restarts;
 mod reverts;
 mod roll_model;

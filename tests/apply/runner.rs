@@ -71,7 +71,7 @@ fn an_acceptance_holds_for_one_change() {
 fn a_failed_stage_degrades_the_application_and_keeps_its_log() {
     let mut site = Site::new("argocd");
     site.world.failing = Some("drain");
-    site.stops("fewer", &["has failed", "restart the runner"]);
+    site.stops("fewer", &["has failed", "sync the Application"]);
     let signal = site.world.get(SIGNAL).unwrap().clone();
     let annotations = &signal["metadata"]["annotations"];
     assert_eq!(signal["status"]["conditions"][0]["type"], "Failed");

@@ -773,7 +773,11 @@ fn init_writes_a_file_that_renders_and_its_schema() {
         let folder = Folder::new();
         let run = folder.run(&["init", "orders", "-n", "streaming", "--preset", preset]);
         assert_eq!((run.code, run.stdout.as_str()), (0, ""), "{}", run.stderr);
-        assert_eq!(run.stderr, "wrote values.yaml and values.schema.json; render it with: cpgen render\n");
+        let note = run
+            .stderr
+            .strip_prefix("wrote values.yaml and values.schema.json; render it with: cpgen render\n")
+            .unwrap();
+        assert!(if preset == "enterprise" { note.contains("has never run") } else { note.is_empty() }, "{note}");
         assert_eq!(folder.files(), ["values.schema.json", "values.yaml"]);
         let text = folder.read("values.yaml");
         assert!(text.starts_with("# yaml-language-server: $schema=values.schema.json\n"), "{text}");

@@ -100,7 +100,7 @@ fn presets_need_nothing_and_open_nothing() {
 fn the_laptop_preset_fits_a_laptop() {
     let folder = Folder::new();
     let text = quiet(&folder, &["init", "-o", "-"]);
-    for (values, memory) in [(text.clone(), "1.5"), (text.replace("enabled: false", "enabled: true"), "4.5")] {
+    for (values, memory) in [(text.clone(), "2.25"), (text.replace("enabled: false", "enabled: true"), "6.75")] {
         folder.write("v.yaml", &values);
         let table = quiet(&folder, &["show", "resources", "-f", "v.yaml"]);
         let total: Vec<&str> = table.lines().last().expect("a sum").split_whitespace().collect();
@@ -139,6 +139,7 @@ platform: { edition: enterprise, license: { secret: license, key: license.txt } 
 images: { pullSecrets: [regcred] }
 defaults: { priorityClass: important }
 kafka:
+  config: { kafka.rest.enable: false }
   storage: { disk0: { size: 500Gi, class: fast }, disk1: { size: 1Ti, class: fast } }
   listeners:
     internal: { tls: { secret: kafka-tls }, authentication: { plain: { secret: kafka-users } } }

@@ -51,7 +51,7 @@ const CPGEN: Table = &[
     ("host", &["terminal"]),
     ("cluster", &["terminal", "host", "passwords", "manifest"]),
     ("roller", &[]),
-    ("observe", &["passwords", "model", "manifest", "overview", "cluster", "roller"]),
+    ("observe", &["passwords", "monitoring", "model", "manifest", "overview", "cluster", "roller"]),
     (
         "apply",
         &[
@@ -72,7 +72,7 @@ const CPGEN: Table = &[
             "observe",
         ],
     ),
-    ("unstable", &["cluster", "roller", "observe"]),
+    ("unstable", &["monitoring", "cluster", "roller", "observe"]),
     ("cli", &["import", "emit"]),
     (
         "commands",
@@ -309,7 +309,7 @@ fn components_are_the_folders_on_disk() {
         .map(|entry| entry.unwrap().file_name().to_str().unwrap().to_string())
         .collect();
     assert!(
-        ["README.md", "loader", "mbeans", "part", "plugins", "security", "shared", "startup", "stopping"]
+        ["README.md", "loader", "mbeans", "part", "plugins", "security", "shared", "startup", "stopping", "traffic"]
             .iter()
             .all(|name| drawn.remove(*name))
     );

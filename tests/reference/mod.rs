@@ -1,6 +1,7 @@
 //! Writes the pages in `docs/reference/` from the code, and fails if one is out of date.
 
 mod commands;
+mod errors;
 mod labels;
 mod rules;
 mod values;

@@ -34,6 +34,7 @@ fn the_alerts_have_the_same_limits() {
     for (alert, wanted) in [
         ("KafkaControllerBehind", limit("CONTROLLER_LAG_SECONDS") as f64 * 1000.0),
         ("KafkaDiskNearlyFull", (100 - limit("DISK_FULL_PERCENT")) as f64 / 100.0),
+        ("KafkaClientsThrottled", limit("THROTTLE_MILLIS") as f64),
         ("KafkaCertificateExpires", limit("CERTIFICATE_DAYS") as f64),
         ("KafkaServedCertificateExpires", limit("CERTIFICATE_DAYS") as f64),
     ] {
@@ -56,6 +57,8 @@ fn the_manual_has_the_same_limits() {
         ("DISK_FILLING_PERCENT", "%"),
         ("CERTIFICATE_DAYS", "days"),
         ("TRANSACTION_SECONDS", "s"),
+        ("SLOW_WRITE_MILLIS", "ms"),
+        ("THROTTLE_MILLIS", "ms"),
     ] {
         assert!(table.contains(&format!("| {} {unit} |", limit(name))), "{name}");
     }

@@ -1,6 +1,7 @@
 //! `cpgen status` against a kubectl that answers from files. The script for pods really runs, and asks servers of the tests.
 //! The case `status::causes` of the proofs has real nodes.
 
+mod applications;
 mod causes;
 mod connection;
 mod drains;

@@ -58,6 +58,7 @@ pub fn run(site: &Site, finding: &Value) {
     };
     let is_harmless = match words.as_slice() {
         ["kubectl", "get" | "describe", kind] | ["kubectl", "get", kind, "-l" | "-L" | "-o", _] => LISTS.contains(kind),
+        ["kubectl", "get", "pods", "-A", "--field-selector", address] => address.starts_with("status.podIP="),
         ["kubectl", "describe", kind, names @ ..] => names.iter().all(|name| exists(kind, name)),
         ["kubectl", "logs", pod, ..] => exists("pod", pod),
         ["kubectl", "patch", "pv", volumes @ .., "-p", RETAIN] => {

@@ -15,6 +15,8 @@ const API_VERSIONS: &[u8] = b"\x05cpgen";
 pub struct Answers {
     /// The attribute `Value` of each MBean.
     pub mbeans: BTreeMap<String, u64>,
+    /// The MBeans of the agent `traffic`, with all their attributes.
+    pub windows: Map<String, Value>,
     pub metrics: String,
     pub connectors: Value,
     /// ZooKeeper's reply to `srvr`, and to anything else.
@@ -81,6 +83,9 @@ fn reply(answers: &Answers, request: &str) -> Vec<u8> {
 fn jolokia(answers: &Answers, path: &str) -> Value {
     let pattern = path.strip_prefix("/jolokia/read/").unwrap().split(",*/Value").next().unwrap();
     let (domain, keys) = pattern.split_once(':').unwrap();
+    if domain == "kafka.cpgen" && !answers.windows.is_empty() {
+        return json!({ "status": 200, "value": answers.windows });
+    }
     let fits = |key: &str, pattern: &str| match pattern.split_once('*') {
         Some((start, end)) => key.starts_with(start) && key.ends_with(end),
         None => key == pattern,

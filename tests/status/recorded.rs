@@ -3,6 +3,7 @@
 //! `CPGEN_BLESS=1` lets `real::status::incidents` write these recordings again.
 
 use std::fs::File;
+use std::path::Path;
 use std::time::Duration;
 
 use cpgen::cluster::{
@@ -11,20 +12,40 @@ use cpgen::cluster::{
 };
 use serde_json::Value;
 
-use crate::support::incident::{Incident, Recording, Script};
+use crate::support::incident::{ClientFault, Incident, Recording, Script};
 use crate::support::memory::label;
 
 #[test]
 fn each_incident_has_its_diagnosis() {
     let wrong = Vec::from_iter(Incident::all().into_iter().filter_map(|incident| {
-        let packed = File::open(incident.recording()).expect(&incident.name);
-        let recording: Recording =
-            serde_json::from_str(&std::io::read_to_string(flate2::read::GzDecoder::new(packed)).unwrap()).unwrap();
-        assert_eq!(recording.format, 1);
+        let recording = recorded(&incident.recording());
         let platforms = cpgen::commands::status_at(&recording, "streaming", recording.time).unwrap();
         incident.diagnosis(&platforms[0]).err().map(|findings| format!("{}: {findings}", incident.name))
     }));
     assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
+}
+
+#[test]
+fn each_fault_of_a_client_has_its_warning() {
+    for round in ClientFault::ROUNDS {
+        let recording = recorded(&ClientFault::recording(round));
+        let platforms = cpgen::commands::status_at(&recording, "streaming", recording.time).unwrap();
+        ClientFault::judge(&ClientFault::of_round(round), &platforms[0]).unwrap();
+    }
+}
+
+#[test]
+fn the_revision_of_a_template_is_that_of_kubernetes() {
+    let recording = recorded(&Incident::all()[0].recording());
+    let set = recording.objects.values().find(|object| object["kind"] == "StatefulSet").unwrap();
+    assert_eq!(set["status"]["updateRevision"], cpgen::unstable::revision_of(set));
+}
+
+fn recorded(file: &Path) -> Recording {
+    let packed = flate2::read::GzDecoder::new(File::open(file).unwrap());
+    let recording: Recording = serde_json::from_str(&std::io::read_to_string(packed).unwrap()).unwrap();
+    assert_eq!(recording.format, 1);
+    recording
 }
 
 fn unrecorded<T>() -> Result<T> {

@@ -125,7 +125,10 @@ impl Site {
             for disk in [METADATA.to_owned(), METADATA.replace("disk0", "metadata")] {
                 self.write(&name, &format!("{disk}/00000000000000000000.log"), "");
             }
-            self.answers.insert(name, answers);
+            self.answers.insert(name.clone(), answers);
+            if self.around.iter().any(|map| map["binaryData"]["traffic.jar"].is_string()) {
+                self.window(&name, "Seconds", [60, 12, 0, 600]);
+            }
             self.objects.push(pod);
         }
         self.objects.push(workload);
@@ -160,6 +163,12 @@ impl Site {
 
     pub fn replicas(&self, pod: &str, name: &str, value: u64) {
         self.answers(pod).mbeans.insert(format!("kafka.server:name={name},type=ReplicaManager"), value);
+    }
+
+    /// Gives a broker a series of the last minute, with its value, samples, age and span.
+    pub fn window(&self, pod: &str, series: &str, [value, samples, age, span]: [u64; 4]) {
+        let attributes = json!({ "Value": value, "Samples": samples, "Age": age, "Span": span });
+        self.answers(pod).windows.insert(format!("kafka.cpgen:name={series},type=Clients"), attributes);
     }
 
     pub fn object(&mut self, wanted: &str) -> &mut Value {

@@ -57,6 +57,50 @@ impl Incident {
     }
 }
 
+/// A fault that only an application feels. Those of one file in proof/real/clients/ happen side by side.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+#[allow(dead_code, reason = "only the proof runs the commands")]
+pub struct ClientFault {
+    pub name: String,
+    #[serde(default)]
+    pub setup: String,
+    /// One attempt of the application.
+    pub client: String,
+    /// One warning has this kind, and all these words.
+    kind: String,
+    words: Vec<String>,
+    /// The edit that the warning advises.
+    pub values: Option<Value>,
+    /// The application after the advice, if that changes it. It must succeed.
+    pub corrected: Option<String>,
+}
+
+impl ClientFault {
+    pub const ROUNDS: [&str; 3] = ["common", "reported", "slow"];
+
+    pub fn of_round(round: &str) -> Vec<ClientFault> {
+        let file = repository().join(format!("proof/real/clients/{round}.yaml"));
+        serde_yaml::from_str(&std::fs::read_to_string(file).unwrap()).unwrap()
+    }
+
+    pub fn recording(round: &str) -> PathBuf {
+        repository().join(format!("tests/status/recorded/clients-{round}.json.gz"))
+    }
+
+    /// Returns the warning of each fault, if the platform has them all and counts as healthy.
+    pub fn judge(faults: &[ClientFault], platform: &Value) -> Result<Vec<Value>, String> {
+        let of_fault = |fault: &ClientFault| {
+            let is_its = |warning: &&Value| {
+                warning["kind"] == fault.kind && fault.words.iter().all(|word| warning.to_string().contains(word))
+            };
+            let warning = items(platform, "warnings").find(is_its).filter(|_| platform["health"] == "healthy");
+            warning.cloned().ok_or_else(|| format!("{}: {} {}", fault.name, platform["problems"], platform["warnings"]))
+        };
+        faults.iter().map(of_fault).collect()
+    }
+}
+
 /// What a cluster has answered to one `cpgen status`.
 #[derive(Default, Deserialize, Serialize)]
 pub struct Recording {

@@ -418,7 +418,7 @@ fn pools() -> Vec<Case> {
     let kraft = json!({ "platform": { "metadata": "kraft" } });
     let disk = json!({
         "size": "7Gi", "class": "slow", "selector": { "a": "b" }, "labels": { "c": "d" }, "annotations": { "e": "f" },
-        "accessMode": "ReadWriteOncePod",
+        "accessMode": "ReadWriteOncePod", "attributesClass": "gold",
     });
     let placement = json!({
         "hosts": "none", "zones": "required", "nodeSelector": { "a": "b" }, "tolerations": [{ "key": "k", "operator": "Exists" }],
@@ -442,7 +442,7 @@ fn pools() -> Vec<Case> {
         of_pool(
             "pools.*.storage",
             json!({ "storage": { "disk0": disk } }),
-            &["7Gi", "slow", r#""a":"b""#, r#""c":"d""#, r#""e":"f""#, "ReadWriteOncePod"],
+            &["7Gi", "slow", r#""a":"b""#, r#""c":"d""#, r#""e":"f""#, "ReadWriteOncePod", "gold"],
         ),
         of_pool(
             "an ephemeral pool",

@@ -320,6 +320,7 @@ data:
         # A lookup of the caller's name blocks all requests while DNS is silent.
         options+=",allowDnsReverseLookup=false"
         options+=",policyLocation=file://$config/jolokia-access.xml"
+        [ ! -e "$live/traffic.jar" ] || options+=" -javaagent:$live/traffic.jar"
       fi
       export "$name=$options"
     }

@@ -103,4 +103,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "54653ff1994ce49d1016395b95589868"
+  checksum: "608eac65dcd6b1af1ab368a5148b83a9"

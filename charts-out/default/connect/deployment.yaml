@@ -38,7 +38,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "54653ff1994ce49d1016395b95589868"
+        cpgen.dev/config-checksum: "608eac65dcd6b1af1ab368a5148b83a9"
     spec:
       serviceAccountName: cp-connect
       automountServiceAccountToken: false

@@ -105,4 +105,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "37f866a20c9da9ddea68d8d4f4a1bac0"
+  checksum: b56df0ea647d2824aa8420c9d727983d

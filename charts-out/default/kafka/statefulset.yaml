@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "37f866a20c9da9ddea68d8d4f4a1bac0"
+        cpgen.dev/config-checksum: b56df0ea647d2824aa8420c9d727983d
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false

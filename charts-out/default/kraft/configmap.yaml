@@ -142,4 +142,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: aae33140d85fc1ccf96b86191e677f1e
+  checksum: "46a3f72e56cfe10549728dbbf49a5e53"

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: aae33140d85fc1ccf96b86191e677f1e
+        cpgen.dev/config-checksum: "46a3f72e56cfe10549728dbbf49a5e53"
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

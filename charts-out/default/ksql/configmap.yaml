@@ -74,4 +74,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: e67c6594cec99544d951e6dad500b696
+  checksum: ec0a1f00e4b2fe113a4919e4c3993f38

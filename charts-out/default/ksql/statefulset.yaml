@@ -44,7 +44,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: e67c6594cec99544d951e6dad500b696
+        cpgen.dev/config-checksum: ec0a1f00e4b2fe113a4919e4c3993f38
     spec:
       serviceAccountName: cp-ksql
       automountServiceAccountToken: false

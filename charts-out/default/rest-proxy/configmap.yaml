@@ -44,4 +44,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "04f6eca1d83f845fa7732fc70fafda88"
+  checksum: dc7a3e8278fb1579687e45d96e0e8c7f

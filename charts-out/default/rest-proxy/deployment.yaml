@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "04f6eca1d83f845fa7732fc70fafda88"
+        cpgen.dev/config-checksum: dc7a3e8278fb1579687e45d96e0e8c7f
     spec:
       serviceAccountName: cp-rest-proxy
       automountServiceAccountToken: false

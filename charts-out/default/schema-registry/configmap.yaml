@@ -46,4 +46,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "07035108db4eebc869c3ccee960dde6b"
+  checksum: "9a701dedb198e3a88c614c5a0edbe4df"

@@ -35,7 +35,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "07035108db4eebc869c3ccee960dde6b"
+        cpgen.dev/config-checksum: "9a701dedb198e3a88c614c5a0edbe4df"
     spec:
       serviceAccountName: cp-schema-registry
       automountServiceAccountToken: false

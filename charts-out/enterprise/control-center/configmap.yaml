@@ -57,4 +57,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "7e45d9e227ac27954eebf35aaaf39648"
+  checksum: "23f90d0cddc48bc61011b682140d1e20"

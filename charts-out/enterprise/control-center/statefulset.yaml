@@ -40,7 +40,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: control-center
-        cpgen.dev/config-checksum: "7e45d9e227ac27954eebf35aaaf39648"
+        cpgen.dev/config-checksum: "23f90d0cddc48bc61011b682140d1e20"
     spec:
       serviceAccountName: orders-control-center
       automountServiceAccountToken: false

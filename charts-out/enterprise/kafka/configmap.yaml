@@ -126,4 +126,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "82ec804875d0a50b21c93ddbc162f589"
+  checksum: c588bba4842d1a8797cd13a173b2c379

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "82ec804875d0a50b21c93ddbc162f589"
+        cpgen.dev/config-checksum: c588bba4842d1a8797cd13a173b2c379
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -169,4 +169,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "63d603e75522aab9bad5c52dba13f52f"
+  checksum: "04e02180e824910849098047ad1dd47b"

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "63d603e75522aab9bad5c52dba13f52f"
+        cpgen.dev/config-checksum: "04e02180e824910849098047ad1dd47b"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

@@ -75,4 +75,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "85e4870db6ec8e5eae433967f18181f3"
+  checksum: c22ab55fd516db3f96bc6d66eba1432a

@@ -45,7 +45,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "85e4870db6ec8e5eae433967f18181f3"
+        cpgen.dev/config-checksum: c22ab55fd516db3f96bc6d66eba1432a
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false

@@ -47,4 +47,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "1e196f098c5a130b4d5b4dcf6dd2f40c"
+  checksum: "983d1426800a9c3ad90027a1b7bca976"

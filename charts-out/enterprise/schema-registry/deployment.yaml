@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "1e196f098c5a130b4d5b4dcf6dd2f40c"
+        cpgen.dev/config-checksum: "983d1426800a9c3ad90027a1b7bca976"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false

@@ -105,4 +105,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "6065c4266a08f2796d2380e30eb16031"
+  checksum: cde58728f130aa53996c69fe9ac76d42

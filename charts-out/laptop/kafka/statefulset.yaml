@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "6065c4266a08f2796d2380e30eb16031"
+        cpgen.dev/config-checksum: cde58728f130aa53996c69fe9ac76d42
     spec:
       serviceAccountName: cp-kafka
       automountServiceAccountToken: false

@@ -146,4 +146,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: ba562d3bc386c4a1b95ba24bd94ffb44
+  checksum: "7a2c140292615feac5d8a52252222267"

@@ -41,7 +41,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: ba562d3bc386c4a1b95ba24bd94ffb44
+        cpgen.dev/config-checksum: "7a2c140292615feac5d8a52252222267"
     spec:
       serviceAccountName: cp-kraft
       automountServiceAccountToken: false

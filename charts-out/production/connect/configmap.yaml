@@ -104,4 +104,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "4dc52e0e65ff129136b9015447ae5de1"
+  checksum: "3c4a9a6688c9cf1b0b29f72be0126c59"

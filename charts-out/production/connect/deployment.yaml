@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "4dc52e0e65ff129136b9015447ae5de1"
+        cpgen.dev/config-checksum: "3c4a9a6688c9cf1b0b29f72be0126c59"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

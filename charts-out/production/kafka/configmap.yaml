@@ -106,4 +106,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "75e2ddd1a245578dfec91c789a408cff"
+  checksum: d3fddadc3ee83820c6d062073b83e7f5

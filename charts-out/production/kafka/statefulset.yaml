@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "75e2ddd1a245578dfec91c789a408cff"
+        cpgen.dev/config-checksum: d3fddadc3ee83820c6d062073b83e7f5
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -147,4 +147,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "7d682cfa4fdc8bdd03ff495c3dfc567a"
+  checksum: "919299a44e18f7096635c894a3859baf"

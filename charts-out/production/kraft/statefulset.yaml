@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "7d682cfa4fdc8bdd03ff495c3dfc567a"
+        cpgen.dev/config-checksum: "919299a44e18f7096635c894a3859baf"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

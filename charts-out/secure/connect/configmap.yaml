@@ -124,4 +124,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "3c5a269b240d0b44abcdf930ca8e97b2"
+  checksum: "930f87a0a0583b161d87c06a6066b200"

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "3c5a269b240d0b44abcdf930ca8e97b2"
+        cpgen.dev/config-checksum: "930f87a0a0583b161d87c06a6066b200"
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

@@ -116,7 +116,7 @@ data:
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   jolokia-access.xml: |
     <?xml version="1.0" encoding="utf-8"?>
-    <!-- Only what probes, start scripts and the Jobs of plans read. -->
+    <!-- Only what probes, start scripts, the Jobs of plans and `cpgen status` read. -->
     <restrict>
       <http>
         <method>get</method>
@@ -134,6 +134,10 @@ data:
         <mbean>
           <name>kafka.controller:type=KafkaController,name=*</name>
           <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.cpgen:type=Clients,*</name>
+          <attribute mode="read">*</attribute>
         </mbean>
         <mbean>
           <name>kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0</name>
@@ -198,4 +202,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "16f32d8f6e971a2917bb528ddbb73124"
+  checksum: f10b8c13252ef774d26c1f2a620eb9af

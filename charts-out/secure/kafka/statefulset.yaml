@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "16f32d8f6e971a2917bb528ddbb73124"
+        cpgen.dev/config-checksum: f10b8c13252ef774d26c1f2a620eb9af
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

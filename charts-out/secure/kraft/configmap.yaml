@@ -145,7 +145,7 @@ data:
     }
   jolokia-access.xml: |
     <?xml version="1.0" encoding="utf-8"?>
-    <!-- Only what probes, start scripts and the Jobs of plans read. -->
+    <!-- Only what probes, start scripts, the Jobs of plans and `cpgen status` read. -->
     <restrict>
       <http>
         <method>get</method>
@@ -163,6 +163,10 @@ data:
         <mbean>
           <name>kafka.controller:type=KafkaController,name=*</name>
           <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.cpgen:type=Clients,*</name>
+          <attribute mode="read">*</attribute>
         </mbean>
         <mbean>
           <name>kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0</name>
@@ -227,4 +231,4 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "317e6eaa3116f30d7e95a3784c405588"
+  checksum: fbeee1b1b541ab739127aa8b68fc9715

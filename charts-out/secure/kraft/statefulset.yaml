@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "317e6eaa3116f30d7e95a3784c405588"
+        cpgen.dev/config-checksum: fbeee1b1b541ab739127aa8b68fc9715
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

@@ -70,4 +70,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "8c5cc246b8a1df4a79685ef1bafa4f08"
+  checksum: "774efad0847df89cfc887b93a5f65b36"

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "8c5cc246b8a1df4a79685ef1bafa4f08"
+        cpgen.dev/config-checksum: "774efad0847df89cfc887b93a5f65b36"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

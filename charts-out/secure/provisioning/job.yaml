@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-72d2daa718
+  name: orders-provisioning-4366859696
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "85050eff6768a5ccbe8db300c5ec93a3"
+        cpgen.dev/config-checksum: b76863ca0746fd7f90739e5d35e8ecbb
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

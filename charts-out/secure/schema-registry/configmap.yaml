@@ -59,4 +59,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "8928f3a824ea7e0e66338de139c5a41d"
+  checksum: cc4f6a5770c34a0bf6ef00ca31005228

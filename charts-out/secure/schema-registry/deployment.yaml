@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "8928f3a824ea7e0e66338de139c5a41d"
+        cpgen.dev/config-checksum: cc4f6a5770c34a0bf6ef00ca31005228
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false

@@ -106,4 +106,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: f6140b3f63c0af0aa9d7f5187da2c9c3
+  checksum: "8f86e302f1a1345619f1bc4bda36199c"

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: f6140b3f63c0af0aa9d7f5187da2c9c3
+        cpgen.dev/config-checksum: "8f86e302f1a1345619f1bc4bda36199c"
     spec:
       serviceAccountName: tweets-connect
       automountServiceAccountToken: false

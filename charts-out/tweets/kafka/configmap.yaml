@@ -106,4 +106,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: e459d772a9d9dc5e111c811621c3fcc7
+  checksum: e5ba5eb24795c6f6d1ec9f5c14dbc6e2

@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: e459d772a9d9dc5e111c811621c3fcc7
+        cpgen.dev/config-checksum: e5ba5eb24795c6f6d1ec9f5c14dbc6e2
     spec:
       serviceAccountName: tweets-kafka
       automountServiceAccountToken: false

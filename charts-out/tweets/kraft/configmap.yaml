@@ -143,4 +143,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: "67c718a6827d093ec0d495dc3e16d304"
+  checksum: "523485da2824699aa56789613718fc3a"

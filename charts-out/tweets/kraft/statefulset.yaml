@@ -42,7 +42,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "67c718a6827d093ec0d495dc3e16d304"
+        cpgen.dev/config-checksum: "523485da2824699aa56789613718fc3a"
     spec:
       serviceAccountName: tweets-kraft
       automountServiceAccountToken: false

@@ -72,4 +72,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "0efb926f571898fa083ee6c0d59fe08e"
+  checksum: bce2ff7e719a52b27a96d7edb9947f8b

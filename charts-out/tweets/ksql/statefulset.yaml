@@ -45,7 +45,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "0efb926f571898fa083ee6c0d59fe08e"
+        cpgen.dev/config-checksum: bce2ff7e719a52b27a96d7edb9947f8b
     spec:
       serviceAccountName: tweets-ksql
       automountServiceAccountToken: false

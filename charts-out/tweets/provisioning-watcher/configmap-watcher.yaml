@@ -61,4 +61,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: f3a1f002c1c95c68687444dc53bd1810
+  checksum: "686f79b478a138a3914fc2f7f0b19a14"

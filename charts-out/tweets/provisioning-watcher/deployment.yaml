@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: f3a1f002c1c95c68687444dc53bd1810
+        cpgen.dev/config-checksum: "686f79b478a138a3914fc2f7f0b19a14"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-5348102f7b
+  name: tweets-provisioning-c4beb246a8
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: fbb0add71b87e690d2969de150be4c19
+        cpgen.dev/config-checksum: de4b8170173116c7428672d7c23e2643
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -101,4 +101,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "7b2b56f7889cbd4344ee0266e0e82731"
+  checksum: b5d747bbd79d7ab86296eb73fb530c5b

@@ -39,7 +39,7 @@ spec:
         kubectl.kubernetes.io/default-container: connect
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "7b2b56f7889cbd4344ee0266e0e82731"
+        cpgen.dev/config-checksum: b5d747bbd79d7ab86296eb73fb530c5b
     spec:
       serviceAccountName: orders-connect
       automountServiceAccountToken: false

@@ -98,4 +98,4 @@ data:
         <command>read</command>
       </commands>
     </restrict>
-  checksum: cca0caac82bbd15fe57cddaafaeda051
+  checksum: aed89676e7d74959891b1708790f1d9d

@@ -72,4 +72,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: e13d390513486fc4c5fd6f1eb2caac56
+  checksum: dab6c29d8980c55877b92ef583895eef

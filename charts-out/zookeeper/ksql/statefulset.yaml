@@ -45,7 +45,7 @@ spec:
         kubectl.kubernetes.io/default-container: ksql
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: e13d390513486fc4c5fd6f1eb2caac56
+        cpgen.dev/config-checksum: dab6c29d8980c55877b92ef583895eef
     spec:
       serviceAccountName: orders-ksql
       automountServiceAccountToken: false

@@ -44,4 +44,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "483a9433ac4cda0e85b6b6c89e7e1f5d"
+  checksum: c2ea4bb97fa87b810831d806f39607c8

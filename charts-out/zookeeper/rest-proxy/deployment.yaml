@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: rest-proxy
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "483a9433ac4cda0e85b6b6c89e7e1f5d"
+        cpgen.dev/config-checksum: c2ea4bb97fa87b810831d806f39607c8
     spec:
       serviceAccountName: orders-rest-proxy
       automountServiceAccountToken: false

@@ -45,4 +45,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "90cce8cf6bb9cc3abab6645b04a82e32"
+  checksum: "0ff49a986ca10bc952d4239445456167"

@@ -36,7 +36,7 @@ spec:
         kubectl.kubernetes.io/default-container: schema-registry
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "90cce8cf6bb9cc3abab6645b04a82e32"
+        cpgen.dev/config-checksum: "0ff49a986ca10bc952d4239445456167"
     spec:
       serviceAccountName: orders-schema-registry
       automountServiceAccountToken: false

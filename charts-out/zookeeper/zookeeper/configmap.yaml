@@ -80,4 +80,4 @@ data:
   fallback.sh: |
     # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
-  checksum: d76f03c2227e648060fb68c3b98dfeb0
+  checksum: c196ff28600a6fe6a6ec74b5a5b7f813

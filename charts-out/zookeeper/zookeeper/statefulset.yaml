@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: zookeeper
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: d76f03c2227e648060fb68c3b98dfeb0
+        cpgen.dev/config-checksum: c196ff28600a6fe6a6ec74b5a5b7f813
     spec:
       serviceAccountName: orders-zookeeper
       automountServiceAccountToken: false

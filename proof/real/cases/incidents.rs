@@ -29,30 +29,47 @@ pub const CASES: &[Case] =
 const PAUSE: Duration = Duration::from_secs(3);
 
 /// A platform, and a shell with the functions of incidents.sh.
-struct Scene<'c> {
-    cluster: &'c Cluster,
+pub struct Scene<'c> {
+    pub cluster: &'c Cluster,
     reader: Reader<'c>,
-    prelude: String,
+    pub prelude: String,
 }
 
-impl Scene<'_> {
-    fn shell(&self, commands: &str) -> Result<String> {
+impl<'c> Scene<'c> {
+    pub fn new(cluster: &'c Cluster, platform: &Platform) -> Result<Scene<'c>> {
+        let outside = cluster.outside();
+        let outside = Vec::from_iter(
+            [outside.get_program()].into_iter().chain(outside.get_args()).map(|word| word.to_string_lossy()),
+        );
+        let brokers = platform.pods(cluster, "kafka")?;
+        let prelude = format!(
+            "kcat=({} {}) node={} runbooks={}\n. {}",
+            outside.join(" "),
+            conda::kcat()?.display(),
+            brokers[0]["status"]["hostIP"],
+            project("docs/disks.md"),
+            project("proof/real/incidents.sh"),
+        );
+        Ok(Scene { cluster, reader: Reader::new(cluster)?, prelude })
+    }
+
+    pub fn shell(&self, commands: &str) -> Result<String> {
         self.cluster.shell(self.cluster.folder(), &format!("{}\n{commands}", self.prelude))
     }
 
     /// Returns the platform as the documented Role shows it.
-    fn look(&self) -> Result<Value> {
+    pub fn look(&self) -> Result<Value> {
         thread::sleep(PAUSE);
         let mut status: Value =
             self.shell(&format!("KUBECONFIG={} look", self.reader.kubeconfig.display()))?.parse()?;
         Ok(status["platforms"][0].take())
     }
 
-    fn is_clean(&self) -> Result<()> {
+    pub fn is_clean(&self) -> Result<()> {
         wait("a platform without findings", Duration::from_secs(420), || {
             let seen = self.look()?;
             let has_warning = items(&seen, "warnings").any(|warning| warning["kind"] != "restarted");
-            let is_checked = items(&seen, "notChecked").count() == 1;
+            let is_checked = items(&seen, "notChecked").count() == 1 && items(&seen, "pending").count() == 0;
             let findings = ["problems", "warnings", "unknown", "notChecked"].map(|list| seen[list].to_string());
             ensure!(seen["health"] == "healthy" && !has_warning && is_checked, "{}", findings.join("\n"));
             self.shell("writes").map(drop)
@@ -112,21 +129,7 @@ fn incidents(stand: &mut Stand) -> Result<String> {
     stand.needs_power()?;
     let platform = installed(stand)?;
     stand.spend();
-    let cluster = &stand.cluster;
-    let outside = cluster.outside();
-    let outside = Vec::from_iter(
-        [outside.get_program()].into_iter().chain(outside.get_args()).map(|word| word.to_string_lossy()),
-    );
-    let brokers = platform.pods(cluster, "kafka")?;
-    let prelude = format!(
-        "kcat=({} {}) node={} runbooks={}\n. {}",
-        outside.join(" "),
-        conda::kcat()?.display(),
-        brokers[0]["status"]["hostIP"],
-        project("docs/disks.md"),
-        project("proof/real/incidents.sh"),
-    );
-    let scene = Scene { cluster, reader: Reader::new(cluster)?, prelude };
+    let scene = Scene::new(&stand.cluster, &platform)?;
     let chosen = std::env::var("CPGEN_INCIDENTS").unwrap_or_default();
     let all = Incident::all();
     let (mut times, mut wrong) = (Vec::new(), Vec::new());

@@ -10,6 +10,7 @@ mod approval;
 mod backup;
 mod bitnami;
 mod booting;
+mod clients;
 mod company;
 mod confluent;
 mod connecting;
@@ -175,6 +176,7 @@ pub const CASES: &[&[Case]] = &[
     status::CASES,
     pace::CASES,
     incidents::CASES,
+    clients::CASES,
     failover::CASES,
     backup::CASES,
     bitnami::CASES,

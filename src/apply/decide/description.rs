@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kube_verdict::diff::{Change, Outcome, Pods, Status};
+use kube_verdict::diff::{Change, Diff, Outcome, Pods, Status};
 
 use super::objections::Situation;
 use super::rolling::holds;
@@ -14,6 +14,8 @@ use crate::cluster::ObjectRef;
 use crate::emit::report::DiffFormat;
 use crate::observe::live::Workload;
 use crate::observe::roll::batch_size;
+use crate::observe::rollout::pods_of;
+use crate::observe::{pod, revision};
 use crate::plan::format::Action;
 use crate::plan::of_id;
 
@@ -21,7 +23,7 @@ pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<
     let Situation { stage, inventory, transition, .. } = situation;
     let mut lines = Vec::new();
     if is_dry_run {
-        lines.push(DiffFormat::Text.report(&transition.diff).trim_end().to_owned());
+        lines.push(DiffFormat::Text.report(&as_carried_out(situation)).trim_end().to_owned());
     } else {
         for (status, word) in [(Status::Added, "add"), (Status::Changed, "change"), (Status::Removed, "prune")] {
             let outcomes = transition.diff.outcomes.iter().filter(|outcome| outcome.status == status);
@@ -31,6 +33,14 @@ pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<
             lines.extend(names.first().map(|_| format!("  {word}: {shown}")));
         }
     }
+    for action in stage.edge.actions.iter().filter(|_| is_dry_run) {
+        if let Action::PatchPvcs { names, patch } = action {
+            let verb = if patch["spec"]["resources"].is_object() { "resize" } else { "change" };
+            lines.push(format!("  {verb} the PVCs: {}", shortened(names)));
+        }
+    }
+    let orphaned = situation.replacements.orphaned.iter().filter(|_| is_dry_run);
+    lines.extend(orphaned.map(|name| format!("  create again, while its pods keep running: {name}")));
     lines.extend(super::disks::nodes(stage, inventory.snapshot).iter().map(|swap| swap.description()));
     for action in &stage.edge.actions {
         if let Action::Delete { objects } = action {
@@ -55,6 +65,34 @@ pub fn describe(situation: &Situation, is_first: bool, is_dry_run: bool) -> Vec<
     lines
 }
 
+/// Returns the comparison without the refusals that the run's own steps avoid, and without the pods that it spares.
+fn as_carried_out(situation: &Situation) -> Diff {
+    let mut diff = situation.transition.diff.clone();
+    for outcome in diff.outcomes.iter_mut().filter(|outcome| situation.replacements.contains(&of_id(&outcome.id))) {
+        outcome.refusals.clear();
+    }
+    diff.restarts.retain(|restart| {
+        restart.because == ["spec.replicas"] || outdated_pods(situation, &restart.workload.name).is_none()
+    });
+    diff
+}
+
+/// Returns the pods of a StatefulSet that restart, if others have the new template already, as after half a roll that is undone.
+fn outdated_pods<'s>(
+    Situation { inventory, transition, stage, .. }: &Situation<'s>,
+    name: &str,
+) -> Option<Vec<&'s str>> {
+    let name = ObjectRef::stateful_set(name);
+    let outcome = transition.diff.outcomes.iter().find(|outcome| of_id(&outcome.id) == name)?;
+    let [old, new] = [outcome.old.as_ref()?, outcome.new.as_ref()?].map(|side| &side.stored["spec"]["template"]);
+    let mut set = inventory.snapshot.find(&name).filter(|_| outcome.refusals.is_empty() && !stage.stops_all())?.clone();
+    json_patch::patch(set.pointer_mut("/spec/template")?, &json_patch::diff(old, new)).ok()?;
+    let wanted = revision::of_stateful_set(&set);
+    let (current, outdated): (Vec<_>, Vec<_>) =
+        pods_of(&set, &inventory.snapshot.pods).into_iter().partition(|pod| pod::revision(pod) == wanted);
+    (old != new && !current.is_empty()).then(|| outdated.into_iter().map(pod::name).collect())
+}
+
 fn restarts(situation: &Situation, is_dry_run: bool) -> Vec<String> {
     let Situation { stage, inventory, transition, .. } = situation;
     let holds = holds(situation);
@@ -68,7 +106,10 @@ fn restarts(situation: &Situation, is_dry_run: bool) -> Vec<String> {
         let batch = values_of(stage.wanted()).find(|manifest| ObjectRef::of(manifest) == set).map_or(1, batch_size);
         let is_reported = is_rolled && resumed.contains(&&set)
             || is_dry_run && transition.diff.restarts.iter().any(|known| known.workload.name == *name);
-        if is_rolled && batch > 1 {
+        if let Some(pods) = outdated_pods(situation, name).filter(|_| !restart.only_stops()) {
+            let pods = if pods.is_empty() { "no pod".to_owned() } else { listed(&pods) };
+            lines.push(format!("  restart {name}: {pods}; the others have this template already"));
+        } else if is_rolled && batch > 1 {
             lines.push(format!("  restart {name}: one pod first, then up to {batch} together that share no partition"));
         } else if !is_reported {
             let verb = if restart.only_stops() { "shrink" } else { "restart" };

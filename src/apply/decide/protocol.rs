@@ -6,7 +6,7 @@
 //! | no more than the manifests have | nothing |
 //! | more than the version in the manifests knows | a refusal, because they have written what it cannot read |
 //! | more than the manifests set | the risk `version-order` |
-//! | nothing, because none runs, one does not answer or the user may not ask | not checked for these; `cpgen diff` has judged the live ConfigMap |
+//! | nothing, because none runs, one does not answer or the user may not ask | a warning, or not checked without the right; `cpgen diff` has judged the live ConfigMap |
 
 use kafka_verdict::properties::read;
 use kafka_verdict::property::Version;
@@ -65,13 +65,19 @@ pub fn lowerings(wanted: &[Object], restarted: &[ObjectRef], snapshot: &Snapshot
 
 impl Lowering {
     pub fn judge(&self, brokers: &[BrokerProtocol], findings: &mut Findings) -> Result<()> {
-        let silent =
-            Vec::from_iter(brokers.iter().filter_map(|broker| Some((&broker.pod, broker.properties.reason()?))));
+        let silent = Vec::from_iter(brokers.iter().filter_map(|broker| Some((&broker.pod, broker.properties.why()?))));
+        let label = if silent.iter().all(|(_, reason)| reason.is_ruled_out()) {
+            "not checked:"
+        } else {
+            "warning: cpgen could not read"
+        };
         findings.notes.extend(match silent[..] {
-            [] => brokers.is_empty().then(|| "not checked: the protocol of the brokers, because none runs".to_owned()),
-            [(pod, reason)] => Some(format!("not checked: the protocol of {pod}, because {reason}")),
+            [] => brokers
+                .is_empty()
+                .then(|| "warning: cpgen could not read the protocol of the brokers, because none runs".to_owned()),
+            [(pod, reason)] => Some(format!("{label} the protocol of {pod}, because {reason}")),
             [(pod, reason), ref others @ ..] => {
-                Some(format!("not checked: the protocol of {pod} and {} more, because {reason}", others.len()))
+                Some(format!("{label} the protocol of {pod} and {} more, because {reason}", others.len()))
             }
         });
         for (index, property) in [PROTOCOL, MESSAGE_FORMAT].into_iter().enumerate() {

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::apply::look::Connection;
 use crate::cluster::{Logs, at_once};
-use crate::observe::health::kafka::LOG_SIZE;
+use crate::observe::backlog::Backlog;
 use crate::observe::live::uid;
 use crate::observe::log::{loaded, recovered_segment};
 use crate::observe::rollout::pods_of;
@@ -97,22 +97,12 @@ impl Headway {
         sentences.into_iter().min().or(recovers)
     }
 
-    /// Compares each partition of a broker with its largest replica.
     pub fn measure_catching_up(&mut self, observation: &Observation, broker: &Value, now: Duration) -> Option<String> {
-        let name = pod::name(broker);
-        let logs = observation.readings.get(name)?.known()?.samples(LOG_SIZE);
-        let mut gaps: HashMap<(&str, &str), (f64, f64)> =
-            logs.iter().map(|log| ((log.label("topic"), log.label("partition")), (log.value, 0.0))).collect();
-        for log in observation.readings.values().filter_map(Fact::known).flat_map(|reading| reading.samples(LOG_SIZE)) {
-            if let Some((size, gap)) = gaps.get_mut(&(log.label("topic"), log.label("partition"))) {
-                *gap = gap.max(log.value - *size);
-            }
-        }
-        let behind = gaps.values().map(|(_, gap)| gap).sum::<f64>() as u64;
+        let (name, Backlog { bytes: behind, partitions, .. }) = (pod::name(broker), Backlog::of(observation, broker)?);
         // A broker that answers late makes the gap larger, and so does a log that has just been loaded.
-        let scope = gaps.len() + observation.readings.values().filter_map(Fact::known).count();
+        let scope = partitions + observation.readings.values().filter_map(Fact::known).count();
         let estimate = self.gauge(format!("{} behind", uid(broker)), behind, scope, now)?;
-        Some(format!("{name} catches up, and is {} behind{estimate}", bytes(behind)))
+        (behind > 0).then(|| format!("{name} catches up, and is {} behind{estimate}", bytes(behind)))
     }
 
     fn is_new(&mut self, source: &str, line: Option<&str>) -> bool {

@@ -86,7 +86,9 @@ impl Connection<'_> {
         let says = |words: &[&str]| words.iter().any(|word| message.contains(word));
         let reason = message.split_once(" is forbidden: ").map_or(&*message, |(_, reason)| reason).to_owned();
         let verdict = if says(&[NO_RIGHT]) {
-            Verdict::Inconclusive("you may not create pods".to_owned())
+            Verdict::Inconclusive(
+                "you may not create pods; cpgen's docs/reference/permissions.md has the right".to_owned(),
+            )
         } else if says(&[OVER_QUOTA]) {
             Verdict::OverQuota(reason)
         } else if says(&MISSING) {

@@ -25,7 +25,7 @@ use super::{Context, Error, Goal, Host, Options, Result};
 use crate::cluster::{Kubectl, ObjectRef, Retrying};
 use crate::manifest::json::text;
 use crate::model::SyncTool;
-use crate::observe::health::runner::SELECTIVE_SYNC;
+use crate::observe::health::remedy::SELECTIVE_SYNC;
 use crate::observe::owner::Tool;
 use crate::plan::{self, Request};
 use input::{RunnerInput, checksum};

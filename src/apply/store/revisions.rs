@@ -19,6 +19,7 @@ use crate::change::keys::{KeyEdit, key_edits};
 use crate::change::risks::unplannable;
 use crate::manifest::{Object, is_carried_values};
 use crate::observe::history::{self, Outcome, Revision};
+use crate::passwords::scrub;
 use crate::plan::format::Rollback;
 use crate::plan::{self, Request, Saved, Side};
 
@@ -168,6 +169,15 @@ impl<'a> History<'a> {
         Ok(())
     }
 
+    /// Notes why the run has stopped, for `cpgen status`.
+    pub fn stop(&mut self, error: &Error) {
+        const MOST_CHARACTERS: usize = 1000;
+        if let Some(revision) = &mut self.revision {
+            revision.reason = scrub(&error.line()).chars().take(MOST_CHARACTERS).collect();
+        }
+        self.end(Outcome::Stopped);
+    }
+
     pub fn end(&mut self, result: Outcome) {
         if let Some(revision) = self.revision.take().filter(|revision| !revision.is_reached()) {
             self.try_to_store(&Revision { result, ..revision });
@@ -189,7 +199,7 @@ impl<'a> History<'a> {
             let result = if latest.is_reached() { latest.result } else { Outcome::Unfinished };
             // cpgen 0.3 has dropped large values, and somebody may have deleted a part.
             let lacking = if self.values(Some(latest))?.is_none() { values } else { None };
-            return self.with_values(Revision { result, ..latest.clone() }, lacking);
+            return self.with_values(Revision { result, reason: String::new(), ..latest.clone() }, lacking);
         }
         let mut next = self.revision_after(revisions.last(), values, digest)?;
         if is_installation {

@@ -78,7 +78,7 @@ pub fn run(args: &Report, output: &mut Output) -> Result<(), Failure> {
 
 impl Material {
     fn read(&mut self, kubectl: &dyn Kubectl, namespace: &str, platform: &str) {
-        match observe::read(kubectl, namespace, platform, observe::Depth::Clients) {
+        match observe::read(kubectl, namespace, platform, observe::Depth::Applications) {
             Ok(None) => {}
             Ok(Some(observation)) => {
                 let health = observe::diagnose(&observation);

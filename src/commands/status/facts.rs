@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use kube_verdict::source::counted;
 
+use crate::observe::health::applications::Traffic;
 use crate::observe::health::clients::{Mirror, Tally};
 use crate::observe::health::kafka::{Kafka, Setting};
 use crate::observe::health::quorum::Quorum;
@@ -21,6 +22,7 @@ pub fn lines(health: &Health) -> Vec<(&'static str, String)> {
         Some(kafka) => lines.extend([("partitions", partitions(kafka)), ("moves", moves(kafka))]),
         None => lines.push(("kafka", "not checked, because it is no part of this platform".to_owned())),
     }
+    lines.extend(health.clients.iter().flat_map(clients));
     if let Some(disk) = health.disks.iter().rev().max_by_key(|disk| disk.percent()) {
         let place = format!("{} of {}", disk.volumes.join("+"), disk.pod);
         lines.push(("fullest disk", format!("{} of {}: {place}", percent(disk), bytes(disk.size))));
@@ -50,8 +52,14 @@ pub fn lines(health: &Health) -> Vec<(&'static str, String)> {
         holder.as_ref().map_or("no lock".to_owned(), |holder| format!("locked by {holder}"))
     });
     lines.push(("apply", format!("{stage}; {lock}")));
+    let stopped = health
+        .last_run
+        .as_ref()
+        .and_then(|run| Some(format!("ended before revision {} was complete: {}", run.revision, run.reason.as_ref()?)));
+    lines.extend(stopped.map(|text| ("last run", text)));
     let owners = Vec::from_iter(health.owners.iter().map(ToString::to_string));
     let owner = match (owners.is_empty(), health.managers.is_empty()) {
+        (false, _) if health.applied_by == "runner" => format!("{}, with the runner", listed(&owners)),
         (false, _) => listed(&owners),
         (true, false) => format!("field manager {}", listed(&health.managers)),
         (true, true) => "not Flux, Argo CD or Helm".to_owned(),
@@ -103,6 +111,27 @@ fn moves(kafka: &Kafka) -> String {
         0 => format!("{moving}; {throttle}; {cordon}"),
         age => format!("{moving}; {} ago: {throttle}; {cordon}", span(age)),
     }
+}
+
+fn clients(traffic: &Traffic) -> Vec<(&'static str, String)> {
+    let (written, read) = (bytes(traffic.bytes_in_per_second), bytes(traffic.bytes_out_per_second));
+    let errors = traffic
+        .errors
+        .iter()
+        .filter(|error| !error.is_normal)
+        .fold(0, |sum: u64, error| sum.saturating_add(error.count));
+    let (errors, logins) = (counted(errors, "error"), counted(traffic.failed_logins, "failed login"));
+    let mut lines = vec![
+        ("traffic", format!("in {written}/s and {}/s; out {read}/s", counted(traffic.records_in_per_second, "record"))),
+        ("last minute", format!("{errors}; {logins}; {} throttled", counted(traffic.throttled_clients, "client"))),
+    ];
+    lines.extend(
+        traffic
+            .writes
+            .iter()
+            .map(|time| ("writes", format!("up to {} ms, on {}: mostly {}", time.millis, time.broker, time.activity))),
+    );
+    lines
 }
 
 fn watcher(watch: &Watch) -> String {

@@ -39,7 +39,7 @@ pub fn run(args: &Status, output: &mut Output) -> Result<(), Failure> {
     let scope = Scope {
         namespace: namespace.as_deref(),
         platform: args.name.as_deref(),
-        depth: if args.all_disks { Depth::AllDisks } else { Depth::Clients },
+        depth: if args.all_disks { Depth::AllDisks } else { Depth::Applications },
         time: None,
     };
     let look = || Ok(observe::read_all(kubectl, scope)?.iter().map(observe::diagnose).collect());
@@ -117,6 +117,11 @@ fn nothing_found(scope: Scope) -> String {
 fn aim_commands(platform: &mut Health, aim: &Aim) {
     for problem in platform.findings.problems.iter_mut().chain(&mut platform.findings.warnings) {
         (problem.next, problem.fix) = (aim.command(&problem.next), aim.text(&problem.fix));
+        problem
+            .remedies
+            .iter_mut()
+            .flat_map(|remedy| &mut remedy.command)
+            .for_each(|command| *command = aim.command(command));
     }
 }
 

@@ -14,7 +14,7 @@ const BAR: usize = 10;
 /// A screen has room for so many of each. JSON has all.
 const MOST_BROKERS: usize = 9;
 const MOST_PROBLEMS: usize = 6;
-const MOST_WARNINGS: usize = 3;
+const MOST_WARNINGS: usize = 6;
 
 const RED: &str = "1;31";
 const GREEN: &str = "1;32";
@@ -47,6 +47,7 @@ pub fn draw(health: &Health, has_colour: bool) -> String {
     screen.problems("problem: ", RED, &health.findings.problems, MOST_PROBLEMS);
     screen.problems("warning: ", YELLOW, &health.findings.warnings, MOST_WARNINGS);
     screen.gaps(&health.findings.unknown);
+    screen.pending(&health.findings.pending);
     screen.unchecked(&health.findings.not_checked);
     screen.text
 }
@@ -147,6 +148,15 @@ impl Screen {
         if !command.is_empty() {
             let lines = wrapped(&visible(command), WIDTH - LABEL.len() - 2, false);
             self.labelled(LABEL, "", &lines.join(&format!(" \\\n{:1$}", "", LABEL.len())));
+        }
+    }
+
+    /// Their reasons are those of a restart, and would read like faults.
+    fn pending(&mut self, gaps: &[Gap]) {
+        if !gaps.is_empty() {
+            self.text.push('\n');
+            let checks = Vec::from_iter(gaps.iter().map(|gap| gap.facts.join(", "))).join(", ");
+            self.paragraph("pending: ", "", &format!("{checks} (pods start or stop)"));
         }
     }
 

@@ -11,7 +11,7 @@ pub(crate) struct Jar {
     pub parts: &'static [&'static str],
 }
 
-const JARS: [Jar; 11] = [
+const JARS: [Jar; 12] = [
     Jar { folder: "connect", package: "mirror", parts: &[] },
     Jar { folder: "mbeans", package: "mbeans", parts: &[] },
     Jar { folder: "mirroring", package: "mirror", parts: &[] },
@@ -23,6 +23,7 @@ const JARS: [Jar; 11] = [
     Jar { folder: "shared", package: "", parts: &[] },
     Jar { folder: "startup", package: "startup", parts: &[] },
     Jar { folder: "stopping", package: "stopping", parts: &[] },
+    Jar { folder: "traffic", package: "traffic", parts: &[] },
 ];
 
 impl Jar {

@@ -49,6 +49,17 @@ panels:
     queries: { "{{listener}}": "sum by (listener) (kafka_server_socketservermetrics_connection_count{${KAFKA}})" }
   - graph: Failed authentications per second
     queries: { "{{listener}}": "sum by (listener) (kafka_server_socketservermetrics_failed_authentication_rate{${KAFKA}})" }
+  - graph: Errors that applications feel
+    unit: reqps
+    top: 10
+    queries:
+      all: sum(rate(kafka_network_requestmetrics_errorspersec{${KAFKA},${CLIENT_ERRORS}}[$__rate_interval])) or vector(0)
+      "{{request}}: {{error}}": sum by (request, error) (rate(kafka_network_requestmetrics_errorspersec{${KAFKA},${CLIENT_ERRORS}}[$__rate_interval]))
+  - graph: Delay by quotas (p99.9)
+    unit: ms
+    alert: KafkaClientsThrottled
+    queries:
+      "{{request}}": max by (request) (kafka_network_requestmetrics_throttletimems{${KAFKA},request=~"Produce|FetchConsumer",quantile="0.999"})
   - row: Is the load balanced?
   - graph: Partitions that a broker leads
     queries: { "{{pod}}": "kafka_server_replicamanager_leadercount{${KAFKA}}" }

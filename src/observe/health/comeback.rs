@@ -76,13 +76,14 @@ pub fn claims(observation: &Observation, around: &Surroundings, findings: &mut F
             problem.fix("Restart no pod.").also(restore).also("A new PVC would lose the data on it.")
         } else {
             let disks = Vec::from_iter(pod::disks(server).into_iter().filter(|disk| disk.claim == Some(name)));
-            problem.fix(restore).also(&erasure::replacement(
+            erasure::with_replacement(
                 observation,
                 server,
                 &disks,
                 "If it is lost for good",
+                problem.fix(restore),
                 findings,
-            ))
+            )
         };
         findings.problem(problem);
     }

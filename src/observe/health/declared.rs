@@ -12,7 +12,7 @@ use crate::observe::limits::TRANSACTION_SECONDS;
 use crate::observe::read::watcher::{Found, Inspection};
 use crate::observe::roll::state_topics;
 use crate::observe::source::Source;
-use crate::observe::{Fact, Observation, pod};
+use crate::observe::{Fact, Observation, Reason, pod};
 
 const CHECK: &str = "Kafka against the values";
 const GROUPS: &str = "consumer groups";
@@ -28,11 +28,16 @@ pub fn judge(observation: &Observation, inspections: &BTreeMap<String, Fact<Insp
     let mut known = inspections.values().filter_map(Fact::known);
     if !known.any(|inspection| inspection.groups.is_some() || inspection.unchecked.contains_key(GROUPS)) {
         let otherwise = if inspections.is_empty() { NO_WATCHER } else { "the watcher has not inspected them" };
-        findings.skip(GROUPS, inspections.values().find_map(Fact::reason).unwrap_or(otherwise));
+        let reason = inspections
+            .values()
+            .find_map(|inspection| inspection.why().cloned().or_else(|| inspection.known()?.why_unchecked(CHECK)));
+        findings.miss(GROUPS, &reason.unwrap_or(Reason::RuledOut(otherwise.to_owned())));
     }
     for (watcher, inspection) in inspections {
         let Some(inspection) = findings.wanted(CHECK, inspection) else { continue };
-        inspection.unchecked.iter().for_each(|(check, reason)| findings.skip(check, reason));
+        for check in inspection.unchecked.keys() {
+            inspection.why_unchecked(check).iter().for_each(|reason| findings.miss(check, reason));
+        }
         let log = format!("kubectl logs -n {} {watcher} --tail=50", observation.namespace);
         findings.seen_in(inspection.source());
         for found in &inspection.found {
@@ -40,8 +45,10 @@ pub fn judge(observation: &Observation, inspections: &BTreeMap<String, Fact<Insp
             findings.add(is_broken, if finding.next.is_empty() { finding.next(&log) } else { finding });
         }
         for (kind, count) in &inspection.omitted {
-            findings
-                .skip(&format!("{} of the kind {kind}", counted(*count, "further finding")), "the watcher omits them");
+            let subject = counted(*count, "further finding");
+            findings.warning(
+                Problem::new(kind_of(kind), &subject, format!("the watcher omits these of the kind {kind}")).next(&log),
+            );
         }
     }
 }
@@ -72,15 +79,39 @@ pub fn source_of_settings(observation: &Observation) -> Source {
         .map_or(Source::current("Kafka's metadata"), Inspection::source)
 }
 
-/// Returns a finding, and true if it is a problem. A newer watcher may have kinds that this cpgen lacks.
+/// A newer watcher may have kinds that this cpgen lacks.
+fn kind_of(name: &str) -> Kind {
+    serde_json::from_value(Value::from(name)).unwrap_or(Kind::DeclaredDiffers)
+}
+
+/// Returns the sentence that removes the properties of a text such as `a=1, b=2`.
+fn removal(observation: &Observation, entity: &str, text: &str) -> String {
+    let is_property = |name: &&str| {
+        !name.is_empty() && name.chars().all(|letter| letter.is_ascii_alphanumeric() || "._-".contains(letter))
+    };
+    let properties = Vec::from_iter(
+        text.split(", ")
+            .filter_map(|pair| pair.split(['=', ' ']).next().filter(|_| pair.contains('=')))
+            .filter(is_property),
+    );
+    match properties.is_empty() || entity.contains('`') {
+        true => "Unless it is intended, remove it with `kafka-configs --alter --delete-config`.".to_owned(),
+        false => format!(
+            "Unless it is intended, remove it: `{}`.",
+            tool(observation, "kafka-configs", &format!("--alter {entity} --delete-config {}", properties.join(",")))
+        ),
+    }
+}
+
+/// Returns a finding, and true if it is a problem.
 fn worded(observation: &Observation, found: &Found, inspection: &Inspection) -> Option<(bool, Problem)> {
     let Found { r#type, name, text, .. } = found;
-    let kind = serde_json::from_value(Value::from(found.kind.as_str())).unwrap_or(Kind::DeclaredDiffers);
+    let kind = kind_of(&found.kind);
     let subject = if name == "*" { format!("every {type}") } else { format!("{type} {name}") };
     let finding = |what: &str| Problem::new(kind, &subject, what).cause(text);
     let describe = |entity: &str| tool(observation, "kafka-configs", &format!("--describe {entity}"));
-    let of_topic = || describe(&format!("--topic {}", shell_word(name)));
-    let reset = "Unless it is intended, remove it with `kafka-configs --alter --delete-config`.";
+    let topic = format!("--topic {}", shell_word(name));
+    let of_topic = || describe(&topic);
     let drift = |what: &str| {
         let problem = finding(what).cause(&text.replacen("it would", "in a repair, it would", 1));
         drift::advised(observation, inspection, found, problem)
@@ -97,7 +128,9 @@ fn worded(observation: &Observation, found: &Found, inspection: &Inspection) -> 
             (true, problem.fix(state_topics::EXPORT).next(tool(observation, "kafka-topics", "--list")))
         }
         Kind::StateExpires => {
-            let fix = "Set `cleanup.policy=compact` with `kafka-configs --alter`. Records that have expired are lost.";
+            let command =
+                tool(observation, "kafka-configs", &format!("--alter {topic} --add-config cleanup.policy=compact"));
+            let fix = &format!("Compact it instead: `{command}`. Records that have expired are lost.");
             (true, finding("holds state, but deletes old records").fix(fix).next(of_topic()))
         }
         Kind::DenyAcl => {
@@ -111,16 +144,35 @@ fn worded(observation: &Observation, found: &Found, inspection: &Inspection) -> 
                 "ip" => "--entity-type ips",
                 _ => "--entity-type clients",
             }));
-            (false, finding("has a quota that the values lack").fix(reset).next(describe(&types.join(" "))))
+            let names = name.splitn(types.len(), '+').map(|name| match name {
+                "*" => "--entity-default".to_owned(),
+                name => format!("--entity-name {}", shell_word(name)),
+            });
+            let entity =
+                Vec::from_iter(types.iter().zip(names).map(|(r#type, name)| format!("{type} {name}"))).join(" ");
+            (
+                false,
+                finding("has a quota that the values lack")
+                    .fix(&removal(observation, &entity, text))
+                    .next(describe(&types.join(" "))),
+            )
         }
         Kind::BrokerSetting => {
             let entity =
                 if name == "*" { "--broker-defaults".to_owned() } else { format!("--broker {}", shell_word(name)) };
-            (false, finding("a dynamic property overrides the values").fix(reset).next(describe(&entity)))
+            (
+                false,
+                finding("a dynamic property overrides the values")
+                    .fix(&removal(observation, &entity, text))
+                    .next(describe(&entity)),
+            )
         }
-        Kind::TopicSetting => {
-            (false, finding("has a property that refuses or loses records").fix(reset).next(of_topic()))
-        }
+        Kind::TopicSetting => (
+            false,
+            finding("has a property that refuses or loses records")
+                .fix(&removal(observation, &topic, text))
+                .next(of_topic()),
+        ),
         Kind::OpenTransaction => {
             let what = format!("open for more than {TRANSACTION_SECONDS} s, so `read_committed` consumers wait");
             let fix = "Start its producer again, which aborts it, or wait for its timeout.";
@@ -158,7 +210,7 @@ pub fn throttles(observation: &Observation, kafka: &Kafka, has_running_job: bool
         };
         let warning = Problem::new(Kind::Throttle, &subject, text).cause(&format!("{}={rate}", throttle.property));
         let fix =
-            "A replica that falls behind may not catch up. Remove it with `kafka-configs --alter --delete-config`.";
+            &format!("A replica that falls behind may not catch up. {}", removal(observation, &entity, &warning.cause));
         let describe = tool(observation, "kafka-configs", &format!("--describe {entity}"));
         findings.warning(warning.fix(fix).next(describe));
     }

@@ -12,7 +12,7 @@ use super::{Findings, Kind, Problem, listed, rolls};
 use crate::observe::dial::{Attempt, Failure, Sockets};
 use crate::observe::live::Pod;
 use crate::observe::read::surroundings::{POLICY, Surroundings};
-use crate::observe::{Observation, pod};
+use crate::observe::{Observation, Reason, pod};
 
 pub const SOURCE: &str = "test connections from the pods";
 
@@ -63,7 +63,10 @@ pub fn judge(observation: &Observation, around: &Surroundings, findings: &mut Fi
         match dials.get(node, node) {
             Some(attempt) => listeners(observation, around, node, attempt, findings),
             None if dials.has_failed_to_reach(node) => {
-                findings.skip("some listeners", "other brokers do not reach them; `--all-disks` enters all brokers");
+                findings.miss(
+                    "some listeners",
+                    &Reason::Failed("other brokers do not reach them; `--all-disks` enters all brokers".to_owned()),
+                );
             }
             None => {}
         }

@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::findings::reapplication;
-use super::{Findings, Kind, Problem, declared};
+use super::{Findings, Kind, Problem, Remedy, declared};
 use crate::observe::read::watcher::{Found, Inspection};
-use crate::observe::{Fact, Observation, owner, pod};
+use crate::observe::{Fact, Observation, pod};
 
 pub const TURN_ON: &str =
-    "Set `provisioning.repair: true` and apply, so that a Job corrects all drift. Or change the values.";
+    "Set `provisioning.repair: true`, so that a Job corrects all drift. Or let the values declare what Kafka has.";
 
 #[derive(Default)]
 pub struct Drift {
@@ -40,24 +39,13 @@ impl Drift {
     }
 }
 
-/// Returns the command that starts a Job of a CronJob. It works again, because each Job gets another name.
-pub fn run_now(observation: &Observation, cron_job: &str) -> String {
-    format!("kubectl create job -n {} --from=cronjob/{cron_job} {cron_job}-$RANDOM", observation.namespace)
-}
-
-/// A repair can shorten a retention. So `next` is a repair only with `cpgen apply`, which shows it and asks.
 pub fn advised(observation: &Observation, inspection: &Inspection, found: &Found, problem: Problem) -> Problem {
     if !inspection.repair {
-        return problem.fix(TURN_ON);
+        return problem.fix(TURN_ON).remedy(observation, Remedy::Change);
     }
-    if observation.has_recorded_values() && owner::of(&observation.objects).is_empty() {
-        return problem
-            .fix("Apply the values again, which repairs it. Or change the values.")
-            .next(reapplication(observation));
-    }
+
     let team = found.team.as_ref().map(|team| format!("-{team}")).unwrap_or_default();
     let watcher = observation.workloads().find(|workload| pod::is_watcher(workload)).map_or("", pod::name);
     let stem = watcher.rsplit_once("-watcher").map_or(watcher, |(stem, _)| stem);
-    let repair = run_now(observation, &format!("{stem}{team}"));
-    problem.fix(&format!("Repair it with `{repair}`. Or change the values."))
+    problem.remedy(observation, Remedy::Repair { schedule: format!("{stem}{team}") }).also("Or change the values.")
 }

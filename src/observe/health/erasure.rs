@@ -6,11 +6,12 @@ use kube_verdict::source::counted;
 use serde_json::Value;
 
 use super::kafka::LOG_SIZE;
-use super::{Findings, Kind, Problem};
+use super::{Findings, Kind, Problem, Remedy};
 use crate::observe::pod::Disk;
 use crate::observe::{Observation, pod, roll};
 use crate::roller::{Erasure, Partition, Platform, Replacement, Verdict, Waivers, may_erase, may_stop};
 
+pub const REPLACE: &str = "replace the disk, because the other nodes have all its data now";
 /// How the scheduler's versions say that a Kubernetes node fits, except that it cannot attach a volume.
 const VOLUME_CONFLICTS: [&str; 5] = [
     "volume node affinity conflict",
@@ -34,10 +35,10 @@ pub fn out_of_reach(observation: &Observation, pod: &Value, problem: Problem, fi
     if !says(&VOLUME_CONFLICTS) || says(&LATER_CONFLICTS) || volumes.is_empty() {
         return problem;
     }
-    Problem { text: format!("cannot be scheduled where its PV {} is", volumes.join(", ")), ..problem }
+    let problem = Problem { text: format!("cannot be scheduled where its PV {} is", volumes.join(", ")), ..problem }
         .fix("The PV names its Kubernetes node or zone. Bring a node there back, uncordon it, or make room on it.")
-        .also(&replacement(observation, pod, &disks, "If the volume is lost for good", findings))
-        .next(format!("kubectl describe pv {}", volumes.join(" ")))
+        .next(format!("kubectl describe pv {}", volumes.join(" ")));
+    with_replacement(observation, pod, &disks, "If the volume is lost for good", problem, findings)
 }
 
 /// Adds the advice about the disk that the cause of a problem names, if it names one.
@@ -56,22 +57,29 @@ pub fn damaged(observation: &Observation, pod: &Value, problem: Problem, finding
     }
     let condition = match problem.advice().map(|advice| advice.kind) {
         Some(Kind::DiskFull) => "If the disk cannot grow",
-        _ => "First try to correct what the error names. If the disk or its files are damaged",
+        _ if problem.cause.contains("acquire lock") => {
+            "First end the other process that uses the volume. If there is none and the error stays"
+        }
+        _ => &format!(
+            "First try to correct what the error names. A new pod mounts the volume again: `{}`. If the disk or its files are damaged",
+            Remedy::Restart { pod: pod::name(pod).to_owned() }.worded(observation).command.unwrap_or_default()
+        ),
     };
-    problem.also(&replacement(observation, pod, &disks, condition, findings))
+    with_replacement(observation, pod, &disks, condition, problem, findings)
 }
 
-/// Returns the steps that replace these disks of a node, or why they must stay. Empty for other pods.
-pub fn replacement(
+/// Adds the steps that replace these disks of a node, or why they must stay.
+pub fn with_replacement(
     observation: &Observation,
     pod: &Value,
     disks: &[Disk],
     condition: &str,
+    problem: Problem,
     findings: &mut Findings,
-) -> String {
+) -> Problem {
     const MOST_NAMES: usize = 10;
     let (platform, name) = (roll::platform(observation), pod::name(pod));
-    let Some(node) = platform.find(name).filter(|node| platform.nodes[*node].has_role()) else { return String::new() };
+    let Some(node) = platform.find(name).filter(|node| platform.nodes[*node].has_role()) else { return problem };
     findings.needs_isrs |= platform.nodes[node].is_broker;
     // A broker that goes on without one of its disks reports only the logs on the others.
     let has_other_disks = platform.nodes[node].serves_partitions() && disks.len() < pod::disks(pod).len();
@@ -85,34 +93,43 @@ pub fn replacement(
         (Erasure::Loses(partitions), _) => {
             let more = if partitions.len() > MOST_NAMES { ", ..." } else { "" };
             let names = partitions[..partitions.len().min(MOST_NAMES)].join(", ");
-            return format!(
+            return problem.also(&format!(
                 "Do not replace the disk, because {} would be lost: {names}{more}.",
                 counted(partitions.len(), "partition")
-            );
+            ));
         }
         (Erasure::Unproven(reason), _) | (_, Verdict::Wait(reason) | Verdict::Unknown(reason)) => reason,
         (_, Verdict::Risk(hazards)) => hazards[0].text.clone(),
         (Erasure::Safe, Verdict::Yes) => {
-            return format!(
-                "{condition}, replace the disk, because the other nodes have all its data now: {}.",
-                steps(observation, node, &platform, disks)
-            );
+            return with_steps(observation, node, &platform, disks, problem.also(&format!("{condition},")));
         }
     };
-    format!("Do not replace the disk now: {obstacle}.")
+    problem.also(&format!("Do not replace the disk now: {obstacle}."))
 }
 
-fn steps(observation: &Observation, node: usize, platform: &Platform, disks: &[Disk]) -> String {
-    let (Observation { namespace, platform: name, .. }, pod) = (observation, &platform.nodes[node].name);
+fn with_steps(
+    observation: &Observation,
+    node: usize,
+    platform: &Platform,
+    disks: &[Disk],
+    problem: Problem,
+) -> Problem {
+    let (namespace, pod) = (&observation.namespace, &platform.nodes[node].name);
     let restart = format!("`kubectl delete pod -n {namespace} {pod}`");
     let (names, claims): (Vec<&str>, Vec<&str>) =
         disks.iter().filter_map(|disk| Some((disk.name, disk.claim?))).unzip();
     if claims.is_empty() {
-        restart
+        problem.also(&format!("{REPLACE}: {restart}."))
     } else if Replacement::of(node, platform).obstacle_before_stop(platform).is_none() {
-        format!("`cpgen restart {pod} --name {name} -n {namespace} --replace-disk={}`", names.join(","))
+        problem.remedy(
+            observation,
+            Remedy::ReplaceDisks { pod: pod.clone(), disks: names.into_iter().map(str::to_owned).collect() },
+        )
     } else {
         // That command also minds the partitions on the other disks of a broker.
-        format!("`kubectl delete pvc -n {namespace} {} --wait=false`, and then {restart}", claims.join(" "))
+        problem.also(&format!(
+            "{REPLACE}: `kubectl delete pvc -n {namespace} {} --wait=false`, and then {restart}.",
+            claims.join(" ")
+        ))
     }
 }

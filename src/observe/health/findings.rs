@@ -3,7 +3,8 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Kind, Layer, listed};
+use super::remedy::Instruction;
+use super::{Kind, Layer, Remedy, listed};
 use crate::observe::source::Source;
 use crate::observe::{Fact, Observation, Reason, advice, cause, pod};
 use crate::roller::{Danger, Hazard};
@@ -16,8 +17,10 @@ pub struct Findings {
     pub warnings: Vec<Problem>,
     /// Facts without which a platform is not called healthy.
     pub unknown: Vec<Gap>,
-    /// Checks that older Roles or platforms do not allow, or that cpgen never makes. They do not change the verdict.
+    /// Checks that a Role, a policy or the values rule out, or that cpgen never makes. They do not change the verdict.
     pub not_checked: Vec<Gap>,
+    /// Checks that have no result while pods start or stop. At other times each is a warning.
+    pub pending: Vec<Gap>,
     /// The workloads whose next pods would not serve, each with the reason.
     #[serde(skip)]
     pub endangered: Vec<(String, Hazard)>,
@@ -45,6 +48,8 @@ pub struct Problem {
     pub is_unexplained: bool,
     pub evidence: Option<Source>,
     pub fix: String,
+    /// The steps of the fix that go through cpgen or the owner of the platform, the least destructive first.
+    pub remedies: Vec<Instruction>,
     /// The command to run next. It needs no file, and never deletes data, releases a PVC or widens access.
     pub next: String,
     #[serde(skip)]
@@ -97,7 +102,26 @@ impl Problem {
     }
 
     pub(super) fn fix(self, fix: &str) -> Problem {
-        Problem { fix: fix.to_owned(), ..self }
+        Problem { fix: fix.to_owned(), remedies: Vec::new(), ..self }
+    }
+
+    /// Adds a remedy to the fix. Its command may replace `next`.
+    pub(super) fn remedy(mut self, observation: &Observation, remedy: Remedy) -> Problem {
+        let instruction = remedy.worded(observation);
+        if let Some(command) = instruction.command.as_ref().filter(|_| instruction.is_next) {
+            self.next.clone_from(command);
+        }
+        self = self.also(&instruction.text);
+        self.remedies.push(instruction);
+        self
+    }
+
+    /// Takes the fix and the remedy of an advice.
+    pub(super) fn following(self, observation: &Observation, advice: &advice::Advice) -> Problem {
+        advice
+            .remedy
+            .into_iter()
+            .fold(self.fix(advice.fix), |problem, remedy| problem.remedy(observation, remedy.clone()))
     }
 
     pub(super) fn next(self, command: impl Into<String>) -> Problem {
@@ -114,20 +138,14 @@ impl Problem {
         let Some(advice) = self.advice() else { return self };
         let own = advice.next.replace("NAMESPACE", &observation.namespace);
         let next = if own.is_empty() { self.next.clone() } else { own };
-        Problem { kind: advice.kind, ..self }.fix(advice.fix).next(next)
+        Problem { kind: advice.kind, ..self }.next(next).following(observation, advice)
     }
 
-    /// Says how rendered objects come back. Only values that `cpgen apply` has recorded are whole, and another tool would undo it.
+    /// Says how rendered objects come back.
     pub(super) fn applied_again(self, observation: &Observation, kind: &str) -> Problem {
         let Observation { platform, namespace, .. } = observation;
         let look = format!("kubectl get {kind} -n {namespace} -l cpgen.dev/platform={platform}");
-        match crate::observe::owner::of(&observation.objects).first() {
-            Some(owner) => self.fix(&format!("Let the {owner} apply the platform again.")).next(look),
-            None if observation.has_recorded_values() => {
-                self.fix("Apply the values again.").next(reapplication(observation))
-            }
-            None => self.fix("Apply the manifests again.").next(look),
-        }
+        self.next(look).remedy(observation, Remedy::Reapply)
     }
 
     /// Returns `SUBJECTS: TEXT`.
@@ -139,14 +157,6 @@ impl Problem {
     pub fn line(&self) -> String {
         format!("{}{}{}", self.headline(), if self.cause.is_empty() { "" } else { ": " }, self.cause)
     }
-}
-
-/// Returns the command that applies the recorded values.
-pub(super) fn reapplication(Observation { platform, namespace, .. }: &Observation) -> String {
-    format!(
-        "live=$(mktemp -d)/live && cpgen show values --live --name {platform} -n {namespace} --output-dir \"$live\" && \
-         cpgen apply -f \"$live/values.yaml\" -n {namespace}"
-    )
 }
 
 impl Gap {
@@ -222,12 +232,31 @@ impl Findings {
         fact
     }
 
-    /// Returns a fact if it is known, and else notes that a check is not made.
+    /// Returns a fact if it is known, and else notes that a check has no result.
     pub(super) fn wanted<'f, T>(&mut self, check: &str, fact: &'f Fact<T>) -> Option<&'f T> {
         if let Some(reason) = fact.why() {
-            add_gap(&mut self.not_checked, check.to_owned(), reason);
+            self.miss(check, reason);
         }
         fact.known()
+    }
+
+    /// Notes a check without a result. It counts as not checked only if it is ruled out.
+    pub(super) fn miss(&mut self, check: &str, reason: &Reason) {
+        add_gap(
+            if reason.is_ruled_out() { &mut self.not_checked } else { &mut self.pending },
+            check.to_owned(),
+            reason,
+        );
+    }
+
+    /// Turns the checks without a result into warnings.
+    pub(super) fn fail_pending(&mut self, Observation { platform, namespace, .. }: &Observation) {
+        for Gap { facts, reason, .. } in std::mem::take(&mut self.pending) {
+            let warning = Problem { subjects: facts, ..Problem::new(Kind::CheckFailed, "", "the check has failed") }
+                .cause(&reason);
+            let warning = warning.fix("Remove the cause, because a fault may hide behind it. Then look again.");
+            self.warning(warning.next(format!("kubectl get pods -n {namespace} -l cpgen.dev/platform={platform}")));
+        }
     }
 }
 

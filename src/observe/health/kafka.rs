@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::quorum::{has_pods, silence};
-use super::{Findings, Kind, Layer, Problem, replicas};
+use super::{Findings, Kind, Layer, Problem, Remedy, replicas};
 use crate::observe::read::POD;
 use crate::observe::{Fact, Observation, pod, roll};
 use crate::roller::Platform;
@@ -80,7 +80,7 @@ pub fn of(observation: &Observation, platform: &Platform, findings: &mut Finding
     let unread = observation.unread.get(POD).cloned();
     if pods.is_empty() && unread.is_none() {
         let problem = Problem::new(Kind::MissingPods, "kafka", "no broker has a pod");
-        findings.of(Layer::Nodes).problem(problem.fix("Apply the values again.").runbook("KafkaPodsMissing"));
+        findings.of(Layer::Nodes).problem(problem.runbook("KafkaPodsMissing").remedy(observation, Remedy::Reapply));
         findings.of(Layer::Partitions);
     }
 

@@ -80,6 +80,13 @@ pub enum Kind {
     TopicSetting,
     OpenTransaction,
     Throttle,
+    // What do applications get?
+    LoginFailed,
+    ConnectionClosed,
+    AccessDenied,
+    ClientError,
+    ClientThrottled,
+    SlowWrites,
     // Work.
     GroupStuck,
     GroupRebalancing,
@@ -96,6 +103,7 @@ pub enum Kind {
     MirrorBehind,
     UnfinishedPlan,
     HeldRoll,
+    CheckFailed,
 }
 
 /// A problem can cause those of a later layer, and not the other way round.
@@ -111,6 +119,8 @@ pub enum Layer {
     Partitions,
     /// Topics, users and settings.
     Content,
+    /// What the brokers answer.
+    Applications,
     /// The other pods, and their work.
     #[default]
     Clients,

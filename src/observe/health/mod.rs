@@ -2,9 +2,10 @@
 //!
 //! A platform with a problem is unhealthy. One without a problem is healthy only if nothing is unknown. Warnings change neither.
 //!
-//! Besides pods and replicas, it asks three questions. Can a client get through (`services`, `network`, `dials`, `tls`)? Would each pod
-//! come back (`comeback`)? Is Kafka as the values say (`declared`)?
+//! Besides pods and replicas, it asks four questions. Can a client get through (`services`, `network`, `dials`, `tls`)? Would each pod
+//! come back (`comeback`)? Is Kafka as the values say (`declared`)? What do applications get (`applications`)?
 
+pub mod applications;
 pub mod clients;
 mod comeback;
 mod declared;
@@ -19,9 +20,11 @@ pub(super) mod network;
 mod pods;
 pub mod quorum;
 mod racks;
+pub mod remedy;
 pub(super) mod replicas;
 mod rolls;
 pub mod runner;
+pub mod runs;
 mod services;
 pub mod storage;
 mod tls;
@@ -31,14 +34,16 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
+use super::cause::Trouble;
 use super::owner::{self, Owner};
 use super::source::Source;
-use super::{Fact, Observation, record, roll};
+use super::{Fact, Observation, pod, roll};
 use crate::roller::Hazard;
 pub use declared::Watch;
 pub use drift::Drift;
 pub use findings::{Findings, Gap, Problem};
 pub use kind::{Kind, Layer};
+pub use remedy::Remedy;
 
 /// What no Role for one namespace can show.
 const BEYOND: [&str; 4] = ["nodes", "PVs", "admission", "clients outside"];
@@ -70,6 +75,7 @@ pub struct Health {
     pub quorum: Option<Fact<quorum::Quorum>>,
     pub zookeeper: Option<Fact<quorum::Quorum>>,
     pub kafka: Option<kafka::Kafka>,
+    pub clients: Option<applications::Traffic>,
     pub disks: Vec<storage::Disk>,
     /// The brokers whose disks are neither measured nor estimated.
     pub unmeasured_disks: Vec<String>,
@@ -80,6 +86,9 @@ pub struct Health {
     pub mirrors: Vec<clients::Mirror>,
     pub stage: Fact<Option<String>>,
     pub lock: Fact<Option<String>>,
+    pub last_run: Option<runs::LastRun>,
+    /// The tool for which the remedies are worded.
+    pub applied_by: &'static str,
     pub owners: Vec<Owner>,
     /// The field managers of the workloads.
     pub managers: Vec<String>,
@@ -164,7 +173,7 @@ pub fn diagnose(observation: &Observation) -> Health {
     let connectors = clients::connectors(observation, findings.seen_in(metrics()));
     let queries = clients::queries(observation, &mut findings);
     let mirrors = clients::mirrors(observation, &mut findings);
-    let (stage, lock) = progress(observation, findings.seen_in(objects()));
+    let (stage, lock) = runs::progress(observation, findings.seen_in(objects()));
     rolls::held(observation, &mut findings);
     runner::explain(observation, &mut findings);
     runner::waiting_sync(observation, &mut findings);
@@ -180,6 +189,10 @@ pub fn diagnose(observation: &Observation) -> Health {
         declared::judge(observation, &around.inspections, findings.of(Layer::Content));
         findings.seen_in(declared::source_of_settings(observation));
         kafka.iter().for_each(|kafka| declared::throttles(observation, kafka, has_running_job, &mut findings));
+    }
+    let traffic = applications::judge(observation, findings.of(Layer::Applications).seen_in(metrics()));
+    if !is_changing(observation) {
+        findings.of(Layer::Waiting).seen_in(Source::current("this look")).fail_pending(observation);
     }
     BEYOND.iter().for_each(|check| findings.skip(check, "they are outside the namespace"));
     findings.problems.sort_by_key(|problem| (problem.layer, problem.is_unexplained));
@@ -211,37 +224,20 @@ pub fn diagnose(observation: &Observation) -> Health {
         mirrors,
         stage,
         lock,
+        clients: traffic,
+        last_run: runs::LastRun::of(observation),
+        applied_by: remedy::Applier::of(observation).word(),
         owners: owner::of(&observation.objects),
         managers: managers.into_iter().map(str::to_owned).collect(),
         exhausted_budgets: comeback::exhausted_budgets(observation),
     }
 }
 
-/// Returns the unfinished stage and the holder of the lock.
-fn progress(observation: &Observation, findings: &mut Findings) -> (Fact<Option<String>>, Fact<Option<String>>) {
-    let stage = observation.record.map(|_| observation.stage().map(str::to_owned));
-    let lock = observation.lock.map(|_| observation.lock_holder().map(str::to_owned));
-    if let (Fact::Known(Some(stage)), Fact::Known(None)) = (&stage, &lock) {
-        let stored = observation.stored_record();
-        let (resume, forward) = (stored.and_then(record::resume), stored.and_then(record::forward));
-        let awaited = stored.and_then(record::awaited_acceptance);
-        let text = match awaited {
-            Some(_) => "this stage is complete, and the plan waits before a point of no return",
-            None => "this stage is unfinished, and no `cpgen apply` is working on it",
-        };
-        let warning = Problem::new(Kind::UnfinishedPlan, stage, text);
-        let fix = match (forward, awaited) {
-            (Some(forward), _) => {
-                &format!("Finish the rollback. If the older version does not start, go forward again: `{forward}`.")
-            }
-            (_, Some(name)) => {
-                &format!("When you are sure that you need no rollback, apply again with `--accept {name}`.")
-            }
-            (None, None) => "Run the `cpgen apply` that began the plan again, with the same values or folder.",
-        };
-        let Observation { platform, namespace, .. } = observation;
-        let look = format!("kubectl describe -n {namespace} configmap {}", record::name(platform));
-        findings.warning(warning.fix(fix).next(resume.map_or(look, str::to_owned)));
-    }
-    (findings.needed("the stage", stage), findings.needed("the lock", lock))
+/// True while a pod that the checks depend on starts or stops, and shortly afterwards.
+fn is_changing(observation: &Observation) -> bool {
+    let is_needed = |pod: &&serde_json::Value| roll::is_node(pod) || pod::is_watcher(pod);
+    let starts =
+        |pod| !pod::is_ready(pod) && matches!(observation.cause(pod).trouble, Trouble::Starts | Trouble::Waits);
+    observation.lock_holder().is_some()
+        || observation.servers().filter(is_needed).any(|pod| observation.has_just_changed(pod) || starts(pod))
 }

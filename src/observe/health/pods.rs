@@ -6,8 +6,9 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 
 use super::workloads::{describe, logs};
-use super::{Findings, Kind, Layer, Problem, drains, erasure, rolls};
+use super::{Findings, Kind, Layer, Problem, Remedy, drains, erasure, rolls};
 use crate::manifest::json::text;
+use crate::observe::backlog::Backlog;
 use crate::observe::cause::{self, Trouble};
 use crate::observe::events::DELAY_SECONDS;
 use crate::observe::live::{Pod, Workload};
@@ -54,16 +55,23 @@ fn with_way_out(observation: &Observation, pod: &Value, problem: Problem, findin
     };
     match recent_change(observation, pod) {
         // Every new pod is not Ready for a while.
-        Some(age) if problem.kind == Kind::NotReady && age < 120 => problem,
-        Some(age) => problem.also(&format!(
-            "A change reached this pod {} ago, shortly before it failed. To undo it, apply the previous values.",
-            span(age)
-        )),
+        Some(age) if problem.kind == Kind::NotReady && (age < 120 || is_on_its_way(observation, pod)) => problem,
+        Some(age) => problem
+            .also(&format!("A change reached this pod {} ago, shortly before it failed. ", span(age)))
+            .remedy(observation, Remedy::Revert),
         None if matches!(problem.kind, Kind::Crash | Kind::CannotStart) => {
             erasure::damaged(observation, pod, problem, findings)
         }
         None => problem,
     }
+}
+
+/// True if a new pod starts or catches up, so that nothing has failed.
+fn is_on_its_way(observation: &Observation, pod: &Value) -> bool {
+    let gain = Backlog::of(observation, pod)
+        .filter(|backlog| backlog.bytes > 0)
+        .and_then(|backlog| backlog.gain(observation, pod));
+    observation.cause(pod).trouble == Trouble::Starts || gain >= Some(1.0)
 }
 
 /// Returns the age of a pod that has failed soon after it was created for a new template.
@@ -105,19 +113,27 @@ pub fn unready(observation: &Observation, pod: &Value) -> Problem {
     {
         cause::AWAITS_CONTROLLER.clone_into(&mut cause.text);
     }
-    if cause.trouble == Trouble::NotReady && recovery::of(observation, pod).known() == Some(&true) {
+    if matches!(cause.trouble, Trouble::NotReady | Trouble::Starts)
+        && recovery::of(observation, pod).known() == Some(&true)
+    {
         cause.trouble = Trouble::Recovers;
+    }
+    if matches!(cause.trouble, Trouble::NotReady | Trouble::Starts)
+        && let Some(backlog) = Backlog::of(observation, pod).filter(|backlog| backlog.bytes > 0)
+        && let Some(gain @ 1.0..) = backlog.gain(observation, pod)
+    {
+        let (text, source) = (backlog.describe("it", Some(gain)), Source::current("the metrics of the pods"));
+        cause = cause::Cause { trouble: Trouble::Starts, text, source, is_unknown: false };
     }
     let (kind, text, fix) = match cause.trouble {
         Trouble::Unschedulable => (Kind::Unschedulable, "cannot be scheduled", ""),
         Trouble::CannotStart => (Kind::CannotStart, "cannot start", ""),
         Trouble::OutOfMemory => (Kind::OutOfMemory, "killed for lack of memory", ""),
         Trouble::Crashes => (Kind::Crash, "crashes", ""),
-        Trouble::StartsTooSlowly => {
-            (Kind::Crash, "does not start in time", "Raise `probes.startup.failureThreshold`, and apply the values.")
-        }
+        Trouble::StartsTooSlowly => (Kind::Crash, "does not start in time", "Raise `probes.startup.failureThreshold`."),
         Trouble::Waits => (Kind::Waiting, "waits for other pods", ""),
         Trouble::NotReady => (Kind::NotReady, "not Ready", ""),
+        Trouble::Starts => (Kind::NotReady, "not Ready yet", "Wait."),
         Trouble::StuckInRecovery => (
             Kind::LogRecovery,
             "is stuck in the recovery of its logs",
@@ -145,9 +161,13 @@ pub fn unready(observation: &Observation, pod: &Value) -> Problem {
     if matches!(cause.trouble, Trouble::Waits | Trouble::Stops | Trouble::Held) {
         return problem;
     }
-    let problem = problem.advised(observation);
+    let problem = if cause.trouble == Trouble::StartsTooSlowly {
+        problem.remedy(observation, Remedy::Change)
+    } else {
+        problem.advised(observation)
+    };
     match problem.kind == Kind::ClusterId && have_one_other_id(observation) {
-        true => problem.fix(advice::OTHER_CLUSTER_ID),
+        true => problem.fix(advice::OTHER_CLUSTER_ID).remedy(observation, Remedy::Change),
         false => problem,
     }
 }
@@ -176,9 +196,10 @@ fn note_restart(observation: &Observation, pod: &Value, findings: &mut Findings)
             .next(logs(observation, pod, status.name(), true));
         findings.warning(match probes::failed_liveness(pod, end, &observation.evidence.events) {
             Some(probe) => warning.cause(probe.message).seen(Source::at("an event", probe.time, observation.time)),
-            None if end.is_out_of_memory() => {
-                warning.cause(&cause::out_of_memory(pod, status)).fix(advice::MORE_MEMORY)
-            }
+            None if end.is_out_of_memory() => warning
+                .cause(&cause::out_of_memory(pod, status))
+                .fix(advice::MORE_MEMORY)
+                .remedy(observation, Remedy::Change),
             None => warning.cause(&format!("exit code {}", end.code)),
         });
     }

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Findings, Kind, Problem, listed};
+use super::{Findings, Kind, Problem, Remedy, listed};
 use crate::observe::limits::CONTROLLER_LAG_SECONDS;
 use crate::observe::metrics::{APPLY_LAG, RAFT_OFFSET, ZOOKEEPER_OFFSET};
 use crate::observe::read::POD;
@@ -138,7 +138,7 @@ fn describe(
             (true, _) => problem.cause(&format!("{are_running}, but they have not elected a leader")),
             (false, true) => problem
                 .cause(&format!("{are_running}, but the quorum needs {needed}; the others have no pod"))
-                .fix("Apply the values again."),
+                .remedy(observation, Remedy::Reapply),
             (false, false) => problem
                 .cause(&format!("{are_running}, but the quorum needs {needed}; down: {}", listed(&absent)))
                 .fix("Bring these pods back. Do not delete their PVCs, which hold the metadata."),
@@ -148,7 +148,7 @@ fn describe(
         findings.problem(
             Problem::new(Kind::MissingPods, subject, are_running)
                 .cause(&format!("the nodes are configured with more {noun} than there are pods"))
-                .fix("Apply the values again.")
+                .remedy(observation, Remedy::Reapply)
                 .runbook("KafkaPodsMissing"),
         );
     }

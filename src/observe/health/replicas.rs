@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::storage::has_failed_disk;
-use super::{Findings, Problem, comeback, declared, dials, listed, pods};
+use super::{Findings, Problem, Remedy, comeback, declared, dials, listed, pods};
+use crate::observe::backlog::Backlog;
 use crate::observe::cause;
 use crate::observe::live::Workload;
 use crate::observe::log::failure;
@@ -20,13 +21,9 @@ const SHORTAGES: [&str; 3] = [
     "kafka_controller_kafkacontroller_offlinepartitionscount",
 ];
 
-fn brokers(observation: &Observation) -> impl Iterator<Item = &Value> {
-    observation.servers().filter(|pod| pod::component(pod) == "kafka")
-}
-
 /// Returns the brokers that do not serve, if there are any.
 fn outage(observation: &Observation) -> Option<String> {
-    let down = brokers(observation).filter(|pod| !observation.serves(pod));
+    let down = observation.brokers().filter(|pod| !observation.serves(pod));
     let down = Vec::from_iter(down.map(|pod| pod::name(pod).to_owned()));
     // A pod may be missing, or still be that of a chart.
     let lacks_pods = |set: &&Value| {
@@ -44,7 +41,7 @@ fn outage(observation: &Observation) -> Option<String> {
 pub fn are_needed(observation: &Observation) -> bool {
     let mut readings = observation.readings.values().filter_map(|reading| reading.known());
     let is_short = readings.any(|reading| SHORTAGES.iter().any(|series| reading.count(series) > Some(0)));
-    if brokers(observation).any(|pod| has_failed_disk(observation, pod)) {
+    if observation.brokers().any(|pod| has_failed_disk(observation, pod)) {
         return true;
     }
     if outage(observation).is_none() {
@@ -66,7 +63,7 @@ pub fn suspects(observation: &Observation) -> Vec<&Value> {
     let ids = observation.assignments.known().map(|all| out_of_sync(all)).unwrap_or_default();
     let is_suspect =
         |pod: &Value| pod::node_id(pod).is_some_and(|id| ids.contains(&id)) || has_failed_disk(observation, pod);
-    brokers(observation).filter(|pod| observation.serves(pod) && is_suspect(pod)).collect()
+    observation.brokers().filter(|pod| observation.serves(pod) && is_suspect(pod)).collect()
 }
 
 /// Adds the cause to a problem about partitions.
@@ -76,7 +73,7 @@ pub fn explained(observation: &Observation, problem: Problem) -> Problem {
     }
     let suspects = suspects(observation);
     let candidates =
-        if observation.assignments.known().is_some() { suspects.clone() } else { brokers(observation).collect() };
+        if observation.assignments.known().is_some() { suspects.clone() } else { observation.brokers().collect() };
     if let Some(broker) = candidates.iter().find(|pod| has_failed_disk(observation, pod)) {
         return problem.cause(&format!("{} has stopped using a disk", pod::name(broker)));
     }
@@ -90,12 +87,15 @@ pub fn explained(observation: &Observation, problem: Problem) -> Problem {
         return problem.unexplained(&format!("all brokers run, and the ISRs could not be read: {reason}"));
     };
     let problem = problem.seen(Source::current("the ISRs"));
-    let ids = BTreeSet::from_iter(brokers(observation).filter_map(pod::node_id));
+    let ids = BTreeSet::from_iter(observation.brokers().filter_map(pod::node_id));
     let has_all_ids =
-        brokers(observation).count() == ids.len() && observation.servers().all(|pod| !pod::component(pod).is_empty());
+        observation.brokers().count() == ids.len() && observation.servers().all(|pod| !pod::component(pod).is_empty());
     if has_all_ids && let Some(id) = out_of_sync(assignments).difference(&ids).next() {
-        let fix = "Start that broker again with its disk. To remove a broker, lower `replicas` with `cpgen apply`.";
-        return problem.cause(&format!("broker {id} has replicas, but no pod")).fix(fix);
+        let fix = "Start that broker again with its disk. To remove a broker, lower `replicas`.";
+        return problem
+            .cause(&format!("broker {id} has replicas, but no pod"))
+            .fix(fix)
+            .remedy(observation, Remedy::StagedChange);
     }
     match assignments.iter().find(|one| one.replicas.len() < one.min_in_sync) {
         _ if !suspects.is_empty() => lagging(observation, &suspects, problem),
@@ -115,8 +115,13 @@ fn lagging(observation: &Observation, brokers: &[&Value], problem: Problem) -> P
     let is_measured = brokers.iter().all(|pod| observation.dials.has_dialled(pod));
     let steps =
         if is_measured { "name lookups, connections and answers work" } else { "not all connections were measured" };
-    let known = format!("out of sync: {names}; {steps}");
-    for broker in brokers {
+    let backlogs = brokers.iter().filter_map(|broker| Some((*broker, Backlog::of(observation, broker)?)));
+    let largest = backlogs.filter(|(_, backlog)| backlog.bytes > 0).max_by_key(|(_, backlog)| backlog.bytes);
+    let gain = largest.as_ref().and_then(|(broker, backlog)| backlog.gain(observation, broker));
+    let progress = largest.map(|(broker, backlog)| format!("; {}", backlog.describe(pod::name(broker), gain)));
+    let known = format!("out of sync: {names}; {steps}{}", progress.unwrap_or_default());
+    let is_gaining = gain >= Some(1.0);
+    for broker in brokers.iter().filter(|_| !is_gaining) {
         if let Some(error) =
             observation.evidence.log(broker).and_then(|log| failure::fetcher_complaint(log, observation.time))
         {
@@ -130,6 +135,7 @@ fn lagging(observation: &Observation, brokers: &[&Value], problem: Problem) -> P
             .cause(&format!("{known}; replication is throttled: {property}={rate}"))
             .seen(declared::source_of_settings(observation))
             .fix("Wait, or raise or remove the throttle with `kafka-configs --alter`."),
+        None if is_gaining => problem.cause(&known).fix("Wait."),
         None => problem.unexplained(&known).fix("A broker that has just started needs time to catch up."),
     }
 }

@@ -3,12 +3,12 @@
 use serde_json::Value;
 
 use super::workloads::describe;
-use super::{Findings, Kind, Problem};
+use super::{Findings, Kind, Problem, Remedy, runs};
 use crate::observe::cause::Trouble;
 use crate::observe::live::Workload;
 use crate::observe::roll::{self, hold};
 use crate::observe::source::Source;
-use crate::observe::{Fact, Observation, Stall, pod, record};
+use crate::observe::{Fact, Observation, Stall, pod};
 use crate::roller::{Verdict, Waivers, may_stop};
 
 pub const THROTTLED: &str = "its CPU limit throttles it all the time";
@@ -21,13 +21,10 @@ pub fn held(observation: &Observation, findings: &mut Findings) {
     for set in observation.workloads().filter(|set| hold::is_held(set)) {
         let (updated, total) = (Workload(set).updated_replicas(), Workload(set).wanted_replicas());
         let text = format!("its roll is held after {updated} of {total} pods");
-        let resume = observation.stored_record().and_then(record::resume);
-        findings.warning(
-            Problem::new(Kind::HeldRoll, pod::name(set), text)
-                .cause("a run of cpgen has ended early, and Kubernetes replaces no further pod")
-                .fix("Run the same command again, or `cpgen rollback`.")
-                .next(resume.map_or_else(|| describe(observation, set), str::to_owned)),
-        );
+        let cause =
+            runs::with_reason(observation, "a run of cpgen has ended early, and Kubernetes replaces no further pod");
+        let warning = Problem::new(Kind::HeldRoll, pod::name(set), text).cause(&cause).next(describe(observation, set));
+        findings.warning(runs::resumed(observation, warning, findings).remedy(observation, Remedy::Revert));
     }
 }
 
@@ -39,7 +36,9 @@ pub fn hangs_in_stop(observation: &Observation, server: &Value) -> bool {
 /// True if a pod has been silent for so long that its probe has failed too.
 pub fn hangs_unready(observation: &Observation, server: &Value) -> bool {
     let is_stalled = observation.evidence.stalls.contains_key(pod::name(server));
-    observation.is_late(server) && is_stalled && observation.cause(server).trouble == Trouble::NotReady
+    observation.is_late(server)
+        && is_stalled
+        && matches!(observation.cause(server).trouble, Trouble::NotReady | Trouble::Starts)
 }
 
 /// Returns the problem of a pod that does not answer.
@@ -50,7 +49,7 @@ pub fn silent(observation: &Observation, server: &Value, text: &str) -> Problem 
     {
         (Some(Stall::Throttled), _) => {
             let starved = problem.cause(THROTTLED);
-            return starved.fix(MORE_CPU).next(describe(observation, server));
+            return starved.fix(MORE_CPU).remedy(observation, Remedy::Change).next(describe(observation, server));
         }
         (Some(Stall::Stopped), _) => problem.cause("a signal has stopped its process"),
         (None, Some(reason)) => problem.unexplained(&format!("no command runs in the pod either: {reason}")),
@@ -63,11 +62,7 @@ pub fn silent(observation: &Observation, server: &Value, text: &str) -> Problem 
 pub fn with_restart(observation: &Observation, server: &Value, problem: Problem) -> Problem {
     let (platform, name) = (roll::platform(observation), pod::name(server));
     let obstacle = match platform.find(name).map(|node| may_stop(&[node], &platform, Waivers::NONE)) {
-        Some(Verdict::Yes) => {
-            let Observation { platform, namespace, .. } = observation;
-            let restart = format!("cpgen restart {name} --name {platform} -n {namespace} --accept unhealthy");
-            return problem.also("The other pods can do without it, so you can restart it.").next(restart);
-        }
+        Some(Verdict::Yes) => return problem.remedy(observation, Remedy::Restart { pod: name.to_owned() }),
         Some(Verdict::Wait(reason)) => reason,
         Some(Verdict::Risk(hazards)) => hazards[0].text.clone(),
         Some(Verdict::Unknown(_)) | None => "the other nodes do not confirm that they can do without it".to_owned(),

@@ -1,9 +1,9 @@
 //! Why the GitOps runner has failed or does not start, and what a sync waits for.
 
-use kube_verdict::source::shell_word;
 use serde_json::Value;
 
-use super::{Findings, Kind, Problem};
+use super::remedy::is_hook;
+use super::{Findings, Kind, Problem, Remedy};
 use crate::manifest::is_runner;
 use crate::observe::live::{Job, Phase, Pod};
 use crate::observe::owner::{self, Tool};
@@ -13,10 +13,8 @@ use crate::observe::{Observation, pod, rollout};
 pub const REASON: &str = "cpgen.dev/reason";
 pub const LOG: &str = "cpgen.dev/log";
 
-pub const SELECTIVE_SYNC: &str = "Do not sync single resources, because Argo CD would skip the runner.";
-
 const LATE: &str = "its pod has not started in time, or another run has kept the lock";
-const AGAIN: &str = "Merge a correction, an acceptance or a revert. To try the same commit again,";
+const MERGE: &str = "Merge a correction, an acceptance or a revert.";
 const START: &str = "Correct `gitops.runner.image`, or the placement and resources of `provisioning`, and merge that.";
 
 /// Rewrites the problems about the Jobs of the runner, which `cpgen apply` does not run again.
@@ -39,7 +37,8 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
             let log = format!("{{.metadata.annotations.{}}}", LOG.replace('.', "\\."));
             problem(name)
                 .cause(reason)
-                .fix(&format!("{AGAIN} sync the Application. {SELECTIVE_SYNC}"))
+                .fix(MERGE)
+                .remedy(observation, Remedy::Resume)
                 .next(format!("kubectl get job -n {namespace} {name} -o jsonpath='{log}'"))
         }
         (None, Some(failure)) => {
@@ -47,14 +46,14 @@ pub fn explain(observation: &Observation, findings: &mut Findings) {
             let problem = problem(&name).caused_as(&failure).next(failure.next);
             match jobs().any(|job| pod::name(job) == name && Job(job).has_passed_deadline()) {
                 true => problem.cause(LATE).fix(START),
-                false => problem.fix(&format!("{AGAIN} delete this Job, and let the tool sync.")),
+                false => problem.fix(MERGE).remedy(observation, Remedy::Resume),
             }
         }
         (None, None) => return,
     };
     findings.problems.retain(|problem| !is_failure(problem));
     findings.problem(problem);
-    // Its advice is a command, which the tool would undo.
+    // It would say the same.
     findings.warnings.retain(|warning| warning.kind != Kind::UnfinishedPlan);
 }
 
@@ -66,23 +65,8 @@ fn explain_start(observation: &Observation, job: &Value, problem: &mut Problem) 
         return;
     }
     "the runner cannot start, and holds the sync back".clone_into(&mut problem.text);
-    START.clone_into(&mut problem.fix);
-    if is_hook(job) {
-        problem.fix.push_str(" Then end this sync, which Argo CD would wait for.");
-        problem.next = termination(observation);
-    } else {
-        problem.next = format!("kubectl describe -n {} job {}", observation.namespace, pod::name(job));
-    }
-}
-
-fn is_hook(job: &Value) -> bool {
-    job["metadata"]["annotations"]["argocd.argoproj.io/hook"].is_string()
-}
-
-/// Returns the command that ends a sync of Argo CD.
-fn termination(observation: &Observation) -> String {
-    let application = owner::of(&observation.objects).into_iter().find(|owner| owner.tool == Tool::ArgoCd);
-    format!("argocd app terminate-op {}", application.map_or("APPLICATION".into(), |owner| shell_word(owner.name)))
+    let stuck = std::mem::take(problem).fix(START).next(super::workloads::describe(observation, job));
+    *problem = if is_hook(job) { stuck.remedy(observation, Remedy::EndSync) } else { stuck };
 }
 
 /// Warns if Argo CD may be waiting for a pod or a Job with a problem, because it looks at no other commit meanwhile.
@@ -114,6 +98,5 @@ pub fn waiting_sync(observation: &Observation, findings: &mut Findings) {
     };
     let warning =
         Problem::new(Kind::SyncWaits, &owner.name, "a sync of this Application can hold the next commit back");
-    let fix = "If you have merged a correction or a revert, and the earlier sync still runs, end that sync.";
-    findings.warning(warning.cause(&cause).fix(fix).next(termination(observation)));
+    findings.warning(warning.cause(&cause).remedy(observation, Remedy::EndSync));
 }

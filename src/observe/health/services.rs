@@ -16,7 +16,7 @@ use crate::observe::live::Workload;
 use crate::observe::owner::later_editor;
 use crate::observe::read::surroundings::{INGRESS, SERVICE, SLICE, Surroundings};
 use crate::observe::rollout::pods_of;
-use crate::observe::{Observation, pod};
+use crate::observe::{Observation, Reason, pod};
 
 const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
 /// Kubernetes needs a moment to publish a pod that has become Ready.
@@ -121,7 +121,7 @@ fn without_workload(observation: &Observation, around: &Surroundings, service: &
     let finding = finding.applied_again(observation, "statefulset,deployment");
     match around.values.as_ref().and_then(is_declared) {
         Some(true) => findings.problem(finding),
-        _ => findings.warning(finding.fix("Apply the values again. If they no longer have it, delete the Service.")),
+        _ => findings.warning(finding.also("If the values no longer have the component, delete the Service.")),
     }
 }
 
@@ -297,7 +297,10 @@ fn advertised(
     let all =
         Vec::from_iter(brokers.iter().flat_map(|pod| observation.advertised(pod).into_iter().map(|one| (*pod, one))));
     if all.is_empty() && !brokers.is_empty() {
-        findings.skip("advertised addresses", "no broker has answered");
+        let reason = brokers.iter().find_map(|broker| observation.interiors.get(pod::name(broker))?.why());
+        // A broker that answers without them has the files of another template.
+        let otherwise = Reason::RuledOut("the brokers' files do not name them".to_owned());
+        findings.miss("advertised addresses", reason.unwrap_or(&otherwise));
     }
     let rules = || ingresses.iter().flat_map(|ingress| items(&ingress["spec"], "rules"));
     let has_rule = |address: &Advertised| rules().any(|rule| rule["host"] == address.host);

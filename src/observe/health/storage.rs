@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::kafka::{LOG_SIZE, OFFLINE_DISKS};
-use super::{Findings, Kind, Problem, erasure, workloads};
+use super::{Findings, Kind, Problem, Remedy, erasure, workloads};
 use crate::observe::limits::{CERTIFICATE_DAYS, DISK_FILLING_PERCENT, DISK_FULL_PERCENT};
 use crate::observe::live::Pvc;
 use crate::observe::log::failure;
@@ -93,8 +93,10 @@ pub fn disks(observation: &Observation, findings: &mut Findings) -> Vec<Disk> {
     }
     for disk in disks.iter().filter(|disk| disk.percent() >= DISK_FILLING_PERCENT) {
         let text = format!("disk {} is {} % full", disk.volumes.join("+"), disk.percent());
-        let finding =
-            Problem::new(Kind::DiskFull, &disk.pod, text).fix(advice::GROW_DISK).runbook("KafkaDiskNearlyFull");
+        let finding = Problem::new(Kind::DiskFull, &disk.pod, text)
+            .fix(advice::GROW_DISK)
+            .remedy(observation, Remedy::StagedChange)
+            .runbook("KafkaDiskNearlyFull");
         findings.add(disk.percent() >= DISK_FULL_PERCENT, finding);
     }
     for pod in observation.servers() {
@@ -129,9 +131,12 @@ fn with_disk_error(observation: &Observation, pod: &Value, problem: Problem) -> 
         pod::disks(pod).into_iter().filter_map(|disk| failure::first_about(observation.evidence.log(pod)?, disk.path));
     match errors.min_by_key(|error| error.time) {
         Some(error) => {
-            let fix = advice::about(&error.text).map_or("", |advice| advice.fix);
             let problem = problem.cause(&error.text).seen(cause::log_of(pod, error.time, observation.time));
-            problem.fix(fix).also("Kafka uses a repaired disk only after a restart.")
+            problem
+                .advice()
+                .into_iter()
+                .fold(problem, |problem, advice| problem.following(observation, advice))
+                .also("Kafka uses a repaired disk only after a restart.")
         }
         None => problem.unexplained("the end of its log names no disk"),
     }
@@ -157,8 +162,20 @@ fn note_resize(observation: &Observation, claim: &Value, findings: &mut Findings
     let warning = Problem::new(Kind::ResizeUnfinished, name, text)
         .next(format!("kubectl describe -n {} pvc {name}", observation.namespace));
     findings.warning(match Obstacle::find(claim, &observation.evidence.events) {
-        Some(obstacle) => warning.cause(&obstacle.cause).fix(&obstacle.way_out),
-        None if pvc.awaits_file_system_resize() => warning.fix("If that lasts, restart its pod with `cpgen restart`."),
+        Some(obstacle) => {
+            warning.cause(&obstacle.cause).fix(&obstacle.way_out).remedy(observation, Remedy::StagedChange)
+        }
+        None if pvc.awaits_file_system_resize() => match observation
+            .servers()
+            .find(|pod| pod::claims(pod).any(|own| own == name))
+        {
+            Some(pod) => {
+                let restart =
+                    Remedy::Restart { pod: pod::name(pod).to_owned() }.worded(observation).command.unwrap_or_default();
+                warning.fix(&format!("If that lasts, restart its pod: `{restart}`."))
+            }
+            None => warning.fix("The file system grows when a pod mounts it."),
+        },
         None => warning,
     });
 }

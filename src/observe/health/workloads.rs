@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::pods::{layer, unready};
-use super::{Findings, Kind, Problem, drift};
+use super::{Findings, Kind, Problem, Remedy, drift, remedy};
 use crate::manifest::json::text;
 use crate::observe::cause::{self, Trouble};
 use crate::observe::live::{Job, Workload};
@@ -111,6 +111,7 @@ pub fn jobs(observation: &Observation, findings: &mut Findings) -> Fact<Jobs> {
             warning
                 .cause(&format!("the sidecar {} keeps running", held.sidecar))
                 .fix(sidecar::CURE)
+                .remedy(observation, Remedy::Change)
                 .next(describe(observation, job)),
         );
     }
@@ -120,7 +121,10 @@ pub fn jobs(observation: &Observation, findings: &mut Findings) -> Fact<Jobs> {
         if has_failed { &mut jobs.failed } else { &mut jobs.running }.push(name.to_owned());
         let suspect = cause::suspects(job, &observation.pods).into_iter().next();
         let is_stuck = |pod: &&Value| {
-            !matches!(observation.cause(pod).trouble, Trouble::NotReady | Trouble::Waits | Trouble::Stops)
+            !matches!(
+                observation.cause(pod).trouble,
+                Trouble::NotReady | Trouble::Starts | Trouble::Waits | Trouble::Stops
+            )
         };
         let of_pod = suspect.filter(is_stuck).map(|pod| unready(observation, pod));
         let is_without_pod = has_failed || lacks_pods(job, &observation.pods);
@@ -135,24 +139,35 @@ pub fn jobs(observation: &Observation, findings: &mut Findings) -> Fact<Jobs> {
             (false, true) => (Kind::JobRetries, "this Job runs again after a failure"),
             (false, false) => (Kind::JobStuck, "this Job is stuck"),
         };
-        let usual = if has_failed { "Correct the cause. `cpgen apply` then runs the Job again." } else { "" };
-        let fix = found.advice().map_or(usual, |advice| advice.fix);
+
         let next = if found.next.is_empty() { describe(observation, job) } else { found.next.clone() };
-        let finding = Problem::new(kind, name, text).caused_as(&found).fix(fix).next(next);
-        findings.add(!is_retrying, if has_failed { of_schedule(observation, job, suspect, finding) } else { finding });
+        let finding = Problem::new(kind, name, text).caused_as(&found).next(next);
+        let finding = match found.advice() {
+            Some(advice) => finding.following(observation, advice),
+            None if has_failed => finding.fix("Correct the cause."),
+            None => finding,
+        };
+        findings
+            .add(!is_retrying, if has_failed { with_next_run(observation, job, suspect, finding) } else { finding });
     }
     Fact::Known(jobs)
 }
 
-/// Corrects the advice for the failed Job of a CronJob, which `cpgen apply` does not run again.
-fn of_schedule(observation: &Observation, job: &Value, pod: Option<&Value>, failure: Problem) -> Problem {
-    let ("CronJob", schedule) = pod::creator(job) else { return failure };
-    let again = drift::run_now(observation, schedule);
+/// Says how a failed Job runs again.
+fn with_next_run(observation: &Observation, job: &Value, pod: Option<&Value>, failure: Problem) -> Problem {
+    let ("CronJob", schedule) = pod::creator(job) else {
+        // Its log has the cause, and goes with the Job.
+        let log = failure.next.clone();
+        return failure.remedy(observation, Remedy::RerunJob { job: pod::name(job).to_owned() }).next(log);
+    };
+    let again = remedy::run_now(observation, schedule);
     let log = pod.and_then(|pod| observation.evidence.log(pod));
     match log.and_then(|log| log::drift(&log.text)) {
         Some(drift) => Problem { text: "this Job has found drift".to_owned(), ..failure }
             .cause(&drift)
-            .fix(&format!("{} To check again: `{again}`.", drift::TURN_ON)),
+            .fix(drift::TURN_ON)
+            .remedy(observation, Remedy::Change)
+            .also(&format!("To check again: `{again}`.")),
         None => failure.fix(&format!("Correct the cause. The next run clears this, and `{again}` starts one now.")),
     }
 }

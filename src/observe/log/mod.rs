@@ -1,5 +1,6 @@
 //! What the log of a container says.
 
+pub mod clients;
 mod entry;
 pub mod failure;
 
@@ -77,6 +78,10 @@ pub fn latest_error(log: &Log, texts: &[&str]) -> Option<(String, Quote)> {
 /// Returns what a start script waits for, unless the server has started since.
 pub fn awaited(log: &Log) -> Option<String> {
     let entries = entries(log);
+    // So say cpgen's programs, which go on in the same process.
+    if let Some(reason) = entries.last().and_then(|entry| entry.message.strip_prefix("Waiting. ")) {
+        return Some(format!("waiting: {reason}"));
+    }
     let start = entries.iter().rposition(|entry| entry.level.is_empty() && entry.message.starts_with("waiting"))?;
     let rest = &entries[start..];
     let lines: Vec<&str> = rest.iter().map(|entry| entry.message.as_str()).collect();

@@ -7,12 +7,13 @@ use serde_json::Value;
 use super::{at_once, both, now, survey, tools, why};
 use crate::cluster::{Kubectl, Logs, Query};
 use crate::manifest::json::text;
-use crate::observe::cause::{self, LogSource};
-use crate::observe::health::{clients, replicas, workloads};
+use crate::observe::cause::{self, LogSource, Trouble};
+use crate::observe::health::{applications, clients, replicas, workloads};
 use crate::observe::live::{Job, Workload};
 use crate::observe::log::Log;
 use crate::observe::log::failure::LEAD_SECONDS;
 use crate::observe::rollout;
+use crate::observe::traffic::WINDOW_SECONDS;
 use crate::observe::{Evidence, Fact, Observation, log, pod, recovery};
 use crate::passwords::scrub_messages;
 
@@ -23,6 +24,8 @@ const LONG_TAIL_LINES: usize = 60_000;
 /// The pods of one workload usually fail for the same reason.
 const MOST_LOGS_OF_WORKLOAD: usize = 3;
 const MOST_LOGS: usize = 16;
+/// For so long, a run does not quote the complaints of a container that is still in its first start.
+const QUIET_START_SECONDS: i64 = 120;
 
 /// Adds events and logs, if something is wrong.
 pub fn add(kubectl: &dyn Kubectl, observation: &mut Observation) {
@@ -82,6 +85,22 @@ pub fn add_replicas(kubectl: &dyn Kubectl, observation: &mut Observation) {
     observation.evidence.logs.extend(logs(kubectl, &observation.namespace, &sources));
 }
 
+/// Reads who is refused, from the few brokers that have refused most.
+pub fn add_client_events(kubectl: &dyn Kubectl, observation: &mut Observation) {
+    const LINES: usize = 2000;
+    let brokers = Vec::from_iter(applications::witnesses(observation).into_iter().take(MOST_LOGS_OF_WORKLOAD));
+    let logs = at_once(&brokers, |broker| {
+        let (namespace, pod, container) =
+            (&observation.namespace, pod::name(broker), pod::main(broker)["name"].as_str());
+        log_of(kubectl, Logs { namespace, pod, container, is_previous: false, tail: Some(LINES), has_times: true })
+    });
+    // An event is in the metrics from the next sample on, and the look has taken a moment.
+    let since = observation.time - WINDOW_SECONDS - 10;
+    let events = logs.iter().filter_map(Fact::known).flat_map(|log| log::clients::events(log, since));
+    observation.evidence.client_events = events.collect();
+    observation.evidence.unread_client_log = logs.iter().find_map(Fact::why).cloned();
+}
+
 /// Returns why a workload or Job does not get on. Empty if nothing is in its way. `events` are the warnings of its namespace.
 pub(crate) fn reason(kubectl: &dyn Kubectl, object: &Value, pods: &[Value], events: &[Value]) -> String {
     let (mut object, pods, events) = (object.clone(), &scrubbed(pods.to_vec()), scrubbed(events.to_vec()));
@@ -104,7 +123,10 @@ pub(crate) fn reason(kubectl: &dyn Kubectl, object: &Value, pods: &[Value], even
         holds: hold.map(|hold| (pod::name(pod).to_owned(), hold)).into_iter().collect(),
         ..Evidence::default()
     };
-    format!("{}: {}", pod::name(pod), cause::explain_pod(pod, &evidence, now).text)
+    let cause = cause::explain_pod(pod, &evidence, now);
+    // A server that starts complains of peers that start too, and fails its probe until it is in sync.
+    let is_early = cause.trouble == Trouble::NotReady && cause::is_in_first_start(pod, QUIET_START_SECONDS, now);
+    format!("{}: {}", pod::name(pod), if is_early { cause::STARTING } else { &cause.text })
 }
 
 fn scrubbed(mut objects: Vec<Value>) -> Vec<Value> {

@@ -20,9 +20,10 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 use time::OffsetDateTime;
 
-use super::health::Drift;
+use super::declarations::Declarations;
+use super::health::{Drift, applications};
 use super::rollout::pods_of;
-use super::{Fact, Observation, Reason, pod, record, sidecar};
+use super::{Fact, Observation, Reason, history, pod, record, sidecar};
 use crate::cluster::{Error, ErrorKind, Kubectl, Listing, MOST_AT_ONCE, Query, Result, at_once, both};
 use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
@@ -62,8 +63,10 @@ pub(crate) enum Depth {
     /// What the processes report, and why pods fail.
     Pods,
     /// The way of a client, what pods need to start, and what the watchers have found.
-    #[default]
     Clients,
+    /// The logs that say which applications are refused.
+    #[default]
+    Applications,
     /// Every pod that has a disk is entered, which takes one call each.
     AllDisks,
 }
@@ -103,9 +106,20 @@ pub(crate) fn read_all(kubectl: &dyn Kubectl, scope: Scope) -> Result<Vec<Observ
         Ok(at_once(&platforms, |found| {
             let list_late = || late[&found.namespace].get_or_init(|| list_around(&found.namespace));
             let found = Observation { time: scope.time.unwrap_or(found.time), ..found.clone() };
-            let mut observation = completed(kubectl, found, scope.depth, &|| early.as_ref().unwrap_or_else(list_late));
+            let around = || early.as_ref().unwrap_or_else(list_late);
+            let mut observation = completed(kubectl, found, scope.depth, &around);
             if scope.depth >= Depth::Clients {
                 evidence::add_replicas(kubectl, &mut observation);
+            }
+            let config_maps = of_kind(around(), CONFIG_MAP);
+            let config_maps = config_maps.known().map_or(&[][..], Vec::as_slice);
+            observation.last_run = history::latest(config_maps, &observation.platform);
+            if scope.depth >= Depth::Applications {
+                evidence::add_client_events(kubectl, &mut observation);
+                if applications::have_trouble(&observation) {
+                    observation.declarations =
+                        Declarations::new(config_maps.iter().copied().filter(|map| observation.owns(map)));
+                }
             }
             observation
         }))
@@ -223,6 +237,9 @@ fn add_unlabelled(kubectl: &dyn Kubectl, observation: &mut Observation) {
 
 /// Returns the reason for an unknown fact. Of a refusal by RBAC, only the missing right is of interest.
 fn why(error: &Error) -> Reason {
+    if error.kind == ErrorKind::UnknownKind {
+        return Reason::RuledOut(error.message.clone());
+    }
     if error.kind != ErrorKind::Forbidden {
         return Reason::Failed(error.message.clone());
     }

@@ -39,6 +39,7 @@ jolokia() {
   [[ ${1%% *} != *b* ]] || beans+=('log:type=LogCleaner*,name=*ount')
   beans=("${beans[@]/%/,*/Value}")
   [[ ${1%% *} != *c* ]] || beans+=('server:type=raft-metrics,*/current-state,current-leader')
+  [[ ${1%% *} != *b* ]] || beans+=('cpgen:type=Clients,*/Value,Samples,Age,Span')
   beans=("${beans[@]/#//jolokia/read/kafka.}")
   get "${1#* }" "${beans[@]/%/?ignoreErrors=true}"
 }

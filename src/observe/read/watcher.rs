@@ -35,6 +35,8 @@ pub struct Inspection {
     pub omitted: BTreeMap<String, u64>,
     /// The reason for each check that the watcher could not make.
     pub unchecked: BTreeMap<String, String>,
+    /// Those of them that have failed. The watchers of 0.5 and before do not say.
+    failed: Vec<String>,
     /// Throttles and cordons, as broker, property and value.
     pub settings: Option<Vec<(String, String, String)>>,
     /// The number of consumer groups that it has inspected.
@@ -48,6 +50,15 @@ pub struct Inspection {
 impl Inspection {
     pub fn why_topics_are_unchecked(&self) -> Option<&str> {
         TOPIC_CHECKS.iter().find_map(|check| self.unchecked.get(*check)).map(String::as_str)
+    }
+
+    pub fn why_unchecked(&self, check: &str) -> Option<Reason> {
+        let text = self.unchecked.get(check)?.clone();
+        Some(if self.failed.iter().any(|failed| failed == check) {
+            Reason::Failed(text)
+        } else {
+            Reason::RuledOut(text)
+        })
     }
 
     pub fn source(&self) -> Source {
@@ -125,7 +136,11 @@ fn published<T: DeserializeOwned + Send>(
         };
         let output = kubectl.exec(&request).map_err(|error| why(&error))?;
         if output.trim() == "none" {
-            return Err(Reason::Failed("the watcher is starting, or of cpgen 0.3 or older".to_owned()));
+            // A watcher publishes before it applies anything.
+            return Err(match pod::is_ready(watcher) {
+                true => Reason::RuledOut("the watcher is of cpgen 0.3 or older".to_owned()),
+                false => Reason::Failed("the watcher is starting".to_owned()),
+            });
         }
         let parsed = |(time, content): (&str, &str)| Some((time.parse().ok()?, serde_json::from_str(content).ok()?));
         output

@@ -49,7 +49,15 @@ fn seats(observation: &Observation) -> Vec<Seat<'_>> {
     for workload in observation.workloads() {
         let mut pods = pods_of(workload, &observation.pods);
         pods.retain(|pod| pod::is_server(pod));
-        let is_settled = is_settled(workload, &pods, observation.time);
+        let are_all_settled = is_settled(workload, &pods, observation.time);
+        // Those that Kubernetes counts as available have been Ready for the longest time.
+        let mut ready_since =
+            Vec::from_iter(pods.iter().filter(|pod| pod::is_ready(pod)).map(|pod| pod::readiness_changed(pod)));
+        ready_since.sort_unstable();
+        let first_unsettled = ready_since.get(Workload(workload).available_replicas() as usize).copied().flatten();
+        let is_settled = |pod: &Value| {
+            are_all_settled || pod::readiness_changed(pod).is_some_and(|since| Some(since) < first_unsettled)
+        };
         let mut pods = Vec::from_iter(pods.into_iter().map(Cow::Borrowed));
         let first_missing = if workload["kind"] == "StatefulSet" { 0 } else { pods.len() as u64 };
         for ordinal in first_missing..Workload(workload).wanted_replicas() {
@@ -61,7 +69,7 @@ fn seats(observation: &Observation) -> Vec<Seat<'_>> {
             }
         }
         pods.sort_by_key(|pod| pod::ordinal(pod));
-        seats.extend(pods.into_iter().map(|pod| Seat { pod, workload, is_settled }));
+        seats.extend(pods.into_iter().map(|pod| Seat { is_settled: is_settled(&pod), pod, workload }));
     }
     let seated = BTreeSet::from_iter(seats.iter().map(|seat| pod::name(&seat.pod).to_owned()));
     let orphans = observation.servers().filter(|pod| super::is_node(pod) && !seated.contains(pod::name(pod)));

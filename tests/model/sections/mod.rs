@@ -296,6 +296,14 @@ fn monitoring() -> Vec<Case> {
         .with(with.clone()),
         case(of("podMonitors.labels", own()), |o| is_own(&object(o, "PodMonitor")["metadata"]["labels"]))
             .with(with.clone()),
+        case(of("podMonitors.intervalSeconds", json!(45)), |o| {
+            object(o, "PodMonitor")["spec"]["podMetricsEndpoints"][0]["interval"] == "45s"
+        })
+        .with(with.clone()),
+        case(of("podMonitors.timeoutSeconds", json!(7)), |o| {
+            object(o, "PodMonitor")["spec"]["podMetricsEndpoints"][0]["scrapeTimeout"] == "7s"
+        })
+        .with(with.clone()),
         case(of("alerts.labels", own()), |o| is_own(&object(o, "PrometheusRule")["metadata"]["labels"]))
             .with(with.clone()),
         case(of("alerts.disabled", json!(["KafkaDiskFailed"])), |o| {

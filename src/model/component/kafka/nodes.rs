@@ -202,6 +202,7 @@ impl<'a> Nodes<'a> {
         if let Some(brokers) = context.facts.brokers.as_ref().filter(|_| self.has_jolokia()) {
             config.file("jolokia-access.xml", context.jolokia_access());
             live.addresses("brokers", &brokers.hosts);
+            live.file("traffic.jar", "traffic/cpgen.jar");
             gate::add_agent(context, pool, instance);
         }
         if let Some(controller) = &self.controller {

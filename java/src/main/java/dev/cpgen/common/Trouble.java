@@ -27,6 +27,14 @@ public final class Trouble {
                 || error instanceof IOException;
     }
 
+    /** Returns true if a right, a setting or the version of Kafka rules a request out, so that nothing is broken. */
+    public static boolean isRuledOut(Throwable problem) {
+        Throwable error = problem instanceof ExecutionException ? problem.getCause() : problem;
+        return error instanceof AuthorizationException
+                || error instanceof SecurityDisabledException
+                || error instanceof UnsupportedVersionException;
+    }
+
     /** Returns one line that says what is wrong and what to do, without secrets. */
     public static String advice(Throwable problem) {
         Throwable error = problem instanceof ExecutionException ? problem.getCause() : problem;

@@ -1,6 +1,5 @@
 package dev.cpgen.provision;
 
-import dev.cpgen.common.Trouble;
 import dev.cpgen.provision.consumers.ConsumerGroups;
 import dev.cpgen.provision.inspect.Access;
 import dev.cpgen.provision.inspect.Brokers;
@@ -149,6 +148,7 @@ final class Inspector {
         Findings findings = new Findings();
         if (values.isEmpty()) {
             findings.unchecked.put(EVERYTHING, "the watcher has not applied them yet");
+            findings.failed.add(EVERYTHING);
             return findings;
         }
         Settings settings = values.get(0).state.settings;
@@ -208,7 +208,7 @@ final class Inspector {
         } catch (InterruptedException stop) {
             throw stop;
         } catch (Exception error) {
-            findings.unchecked.put(name, Trouble.advice(error));
+            findings.fail(name, error);
             return false;
         }
     }

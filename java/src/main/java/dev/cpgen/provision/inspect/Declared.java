@@ -54,6 +54,11 @@ public final class Declared implements Printer {
         findings.unchecked.putIfAbsent("declared " + kind + "s", reason);
     }
 
+    @Override
+    public void failed(String kind, Throwable error) {
+        findings.fail("declared " + kind + "s", error);
+    }
+
     /** An entry that differs stays in the sample, or its finding would come and go. */
     @Override
     public Set<String> sample(String kind, Set<String> names) {

@@ -1,11 +1,14 @@
 package dev.cpgen.provision.inspect;
 
+import dev.cpgen.common.Trouble;
 import dev.cpgen.provision.run.TriedPasswords;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What one inspection has found, as `cpgen status` reads it. Format 1: java/README.md describes it. */
 public final class Findings {
@@ -21,6 +24,8 @@ public final class Findings {
     public final Map<String, Integer> omitted = new TreeMap<>();
     /** The reason for each check that could not be made. */
     public final Map<String, String> unchecked = new TreeMap<>();
+    /** Those of `unchecked` that have failed. Rights, values or limits rule the others out. */
+    public final Set<String> failed = new TreeSet<>();
     /** Throttles and cordons, as broker, property and value. The empty broker stands for all. Null if unknown. */
     public List<List<String>> settings;
     /** The number of consumer groups that were inspected. Null if this watcher has not inspected them. */
@@ -67,6 +72,13 @@ public final class Findings {
 
     public void add(String kind, String type, String name, String text) {
         keep(new Finding(kind, type, name, text, false));
+    }
+
+    /** Notes the first error of a check. */
+    public void fail(String check, Throwable error) {
+        if (failed.contains(check)) return;
+        unchecked.put(check, Trouble.advice(error));
+        if (!Trouble.isRuledOut(error)) failed.add(check);
     }
 
     /** Gives a team to the findings from position `first` on. */

@@ -34,6 +34,8 @@ final class Logins {
     /** The default of `kafka-configs`. */
     static final int ITERATIONS = 4096;
 
+    static final String FAILED_HANDSHAKE = "the TLS handshake with the listener of the users fails";
+
     private static final long POLL_MILLIS = 5;
 
     private final Properties client;
@@ -84,7 +86,7 @@ final class Logins {
             connect(own, Logins::hasLoggedIn);
             return true;
         } catch (SslAuthenticationException error) {
-            return untried.test("the TLS handshake with the listener of the users fails");
+            return untried.test(FAILED_HANDSHAKE);
         } catch (AuthenticationException error) {
             return false;
         }

@@ -128,8 +128,16 @@ final class Passwords {
     private boolean works(String name, String password) throws IOException, InterruptedException {
         Optional<TriedPasswords> tried = report.triedPasswords();
         return tried.isPresent()
-                ? logins.stillWorks(name, scram(name), password, tried.get(), report::leavesOpen)
-                : logins.works(scram(name), password, report::leavesOpen);
+                ? logins.stillWorks(
+                        name,
+                        scram(name),
+                        password,
+                        tried.get(),
+                        reason -> report.leavesOpen(reason, reason.equals(Logins.FAILED_HANDSHAKE)))
+                : logins.works(
+                        scram(name),
+                        password,
+                        reason -> report.leavesOpen(reason, reason.equals(Logins.FAILED_HANDSHAKE)));
     }
 
     private void set(Set<String> names, Map<String, Set<ScramMechanism>> existing) throws Exception {

@@ -1,5 +1,6 @@
 package dev.cpgen.provision.run;
 
+import dev.cpgen.common.Refusal;
 import dev.cpgen.common.Trouble;
 import java.util.Collection;
 import java.util.HashSet;
@@ -63,8 +64,9 @@ public final class Report {
     }
 
     /** Notes that a test cannot be made. Returns true in an inspection, which then claims no difference. */
-    public boolean leavesOpen(String reason) {
-        printer.unknown(kind, reason);
+    public boolean leavesOpen(String reason, boolean hasFailed) {
+        if (hasFailed) printer.failed(kind, new Refusal(reason));
+        else printer.unknown(kind, reason);
         return mode == Mode.INSPECT;
     }
 
@@ -104,7 +106,7 @@ public final class Report {
     /** Lets the entry wait if the error may pass, and else ends it. */
     public void fail(String name, Exception error) {
         Throwable cause = error instanceof ExecutionException ? error.getCause() : error;
-        printer.unknown(kind, Trouble.advice(cause));
+        printer.failed(kind, cause);
         // The broker that listed the topics may not know a new one yet.
         if (cause instanceof TopicExistsException || Trouble.mayPass(cause)) await(name, Trouble.advice(cause));
         else fail(name, Trouble.advice(cause));

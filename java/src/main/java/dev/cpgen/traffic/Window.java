@@ -1,0 +1,57 @@
+package dev.cpgen.traffic;
+
+import java.util.Arrays;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/** The samples of one series, by second. */
+final class Window implements WindowMBean {
+    static final int WINDOW_SECONDS = 60;
+
+    private final TreeMap<Long, Double> samples = new TreeMap<>();
+    private final LongSupplier clock;
+    private final boolean isCount;
+    private final long first;
+    private long last;
+
+    Window(LongSupplier clock, boolean isCount) {
+        this.clock = clock;
+        this.isCount = isCount;
+        first = clock.getAsLong();
+        last = first;
+    }
+
+    synchronized void add(double value) {
+        last = clock.getAsLong();
+        samples.merge(last, value, Double::sum);
+    }
+
+    private synchronized double[] sorted() {
+        samples.headMap(clock.getAsLong() - WINDOW_SECONDS, true).clear();
+        return samples.values().stream()
+                .mapToDouble(Double::doubleValue)
+                .sorted()
+                .toArray();
+    }
+
+    @Override
+    public double getValue() {
+        double[] values = sorted();
+        return isCount || values.length == 0 ? Arrays.stream(values).sum() : values[(values.length - 1) / 2];
+    }
+
+    @Override
+    public int getSamples() {
+        return sorted().length;
+    }
+
+    @Override
+    public synchronized long getAge() {
+        return clock.getAsLong() - last;
+    }
+
+    @Override
+    public synchronized long getSpan() {
+        return last - first;
+    }
+}
