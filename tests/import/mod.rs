@@ -10,6 +10,7 @@ mod fields;
 mod hostile;
 mod in_force;
 mod in_place;
+mod meaning;
 mod names;
 mod platform;
 mod printed;

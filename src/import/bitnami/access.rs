@@ -55,7 +55,11 @@ pub fn convert(c: &mut Conversion, values: &Hit, groups: &[&str]) {
             let ports: Vec<u64> =
                 ports.iter().filter_map(|port| helm::whole(&port.tree)).filter(|port| *port < 1 << 16).collect();
             expose::node_ports(c, &kind, &ports);
-            service.get("domain").iter().for_each(|host| c.map(host, "expose.nodePort.advertise.host", host.value()));
+            match service.get("domain") {
+                Some(host) => c.map(&host, "expose.nodePort.advertise.host", host.value()),
+                None if service.is_on("useHostIPs") => {}
+                None => expose::public_nodes(c, &kind),
+            }
         }
         "LoadBalancer" => {
             let other_groups =

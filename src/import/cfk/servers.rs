@@ -70,7 +70,12 @@ pub fn convert(c: &mut Conversion, server: &Object, cluster: Option<&Object>, ma
         (None, _) => {}
     }
     let to_kafka = spec.part("dependencies.kafka");
-    security::connection(c, to_kafka.get("tls").filter(|tls| tls.is_on("enabled")), to_kafka.get("authentication"));
+    security::connection(
+        c,
+        spec,
+        to_kafka.get("tls").filter(|tls| tls.is_on("enabled")),
+        to_kafka.get("authentication"),
+    );
     let section = names::cluster(c, component, &server.name);
     c.within(&names::steps(&section), |c| {
         workload::begin(c, spec, main);

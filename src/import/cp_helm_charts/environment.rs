@@ -7,6 +7,7 @@ use super::part::{Part, To};
 use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, Writer, helm};
 use crate::import::properties::{property, variable};
+use crate::model::component::{ksql, rest_proxy};
 use crate::model::resolved::{counts_brokers, looks_secret};
 use crate::values::Node;
 
@@ -38,6 +39,16 @@ pub fn custom(part: &mut Part, hit: &Hit) {
             None => part.tell(&inner, Fate::Dropped("a variable without a text".into())),
         }
     }
+}
+
+/// Returns the value that the image gets for a property. `customEnv` comes last in the chart, and so wins.
+pub fn in_force(part: &Part, is_wanted: impl Fn(&str) -> bool) -> Option<String> {
+    let entries = |key: &str| part.get(key).map(|hit| hit.entries()).unwrap_or_default().into_iter();
+    let overrides = entries("configurationOverrides").map(|(key, hit)| (variable(&key), hit));
+    let custom =
+        entries("customEnv").filter_map(|(name, hit)| Some((name.strip_prefix(part.chart.prefix)?.to_owned(), hit)));
+    let wanted = overrides.chain(custom).filter(|(name, _)| is_wanted(&of_component(part, &property(name))));
+    wanted.rev().find_map(|(_, hit)| hit.value())
 }
 
 /// Settings of the image that are not properties, by the end of their variable names.
@@ -139,7 +150,15 @@ fn apply(part: &mut Part, hit: &Hit, name: &str, value: String) {
     }
     if looks_secret(name, &value) {
         let secret = passwords(part, hit, name);
-        return part.set(&["configFromSecrets", name], json!({ "secret": secret, "key": name }), hit.origin());
+        let at = json!({ "secret": secret, "key": name });
+        // These clients have inherited the login. The one of `external.kafka` has their prefixes, and would outrank it.
+        let inheriting =
+            [&ksql::COMPONENT, &rest_proxy::COMPONENT].into_iter().find(|one| one.key == part.chart.section);
+        let is_login = ["sasl.jaas.config", "ksql.streams.sasl.jaas.config"].contains(&name);
+        for prefix in inheriting.filter(|_| is_login).map_or(&[][..], |one| one.client_prefixes) {
+            part.fill_for(&["configFromSecrets", &format!("{prefix}sasl.jaas.config")], at.clone(), &hit.origin());
+        }
+        return part.set(&["configFromSecrets", name], at, hit.origin());
     }
     let needed = value.trim().parse::<u64>().ok().filter(|_| counts_brokers(name));
     match needed.and_then(|needed| part.lacks_brokers(needed)) {

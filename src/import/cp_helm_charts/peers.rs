@@ -1,32 +1,77 @@
 //! Addresses of the components that a component connects to, in the same platform or outside of it.
 
+use super::environment::in_force;
 use super::part::Part;
 use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, Writer, helm};
+use crate::import::platform::security::mechanism;
+
+/// The prefixes of the client with which a component keeps its own state.
+const MAIN_CLIENTS: [&str; 5] = ["", "kafkastore.", "client.", "ksql.streams.", "confluent.controlcenter.streams."];
+
+fn client_property(part: &Part, name: &str) -> Option<String> {
+    in_force(part, |property| property.strip_suffix(name).is_some_and(|prefix| MAIN_CLIENTS.contains(&prefix)))
+}
 
 /// Converts `bootstrapServers` of a Kafka client.
 pub fn bootstrap(part: &mut Part, hit: &Hit) {
     let Some(text) = helm::text(&hit.tree) else { return part.wrong(hit, "a text") };
-    let parts = |one: &str| match one.trim().split_once("://") {
-        Some((protocol, address)) => (protocol.to_string(), address.to_string()),
-        None => ("PLAINTEXT".to_string(), one.trim().to_string()),
-    };
-    let (protocols, addresses): (Vec<String>, Vec<String>) = text.split(',').map(parts).unzip();
-    let is_elsewhere = !part.release.has("cp-kafka");
-    let starts = |start: &str| protocols.iter().any(|protocol| protocol.starts_with(start));
-    if is_elsewhere && starts("SASL") {
-        let why = "the mechanism and the credentials stand elsewhere; set external.kafka with tls and authentication";
-        return part.tell(hit, Fate::Open(why.into()));
+    let is_address =
+        |name: &str| name.ends_with("bootstrap.servers") && part.chart.derived.iter().any(|row| row.key == name);
+    if in_force(part, is_address).is_some_and(|other| other != text) {
+        return part.tell(hit, Fate::ignored("a property overrides it"));
     }
-    if is_elsewhere && starts("SSL") {
+    let addresses = Vec::from_iter(text.split(',').filter_map(|one| one.trim().rsplit("://").next())).join(",");
+    elsewhere(part, hit, "cp-kafka", &["external", "kafka", "bootstrap"], addresses.clone());
+    if part.draft.get(&["external", "kafka", "bootstrap"]).is_some_and(|taken| *taken == addresses) {
+        let scheme = text.split_once("://").map(|(scheme, _)| scheme.to_owned());
+        let protocol = client_property(part, "security.protocol").or(scheme).unwrap_or_default();
+        secure(part, hit, &protocol.trim().to_uppercase());
+    }
+}
+
+/// Sets TLS and SASL of the external Kafka. A component keeps the stores and the login in its own properties.
+fn secure(part: &mut Part, hit: &Hit, protocol: &str) {
+    if protocol.ends_with("SSL") {
         part.draft.set(&["external", "kafka", "tls"], serde_json::json!({}), hit.origin());
     }
-    elsewhere(part, hit, "cp-kafka", &["external", "kafka", "bootstrap"], addresses.join(","));
+    if !protocol.starts_with("SASL") || part.draft.item(&["external", "kafka", "authentication"]).is_some() {
+        return;
+    }
+    let advice = match client_property(part, "sasl.mechanism").and_then(|name| mechanism(&name)) {
+        Some(mechanism) => {
+            let secret = format!("{}-kafka-login", part.release.name);
+            let path = ["external", "kafka", "authentication", mechanism.key(), "secret"];
+            part.draft.set(&path, secret.as_str(), hit.origin());
+            format!(
+                "put the JAAS line into the Secret `{secret}`, with the key `clients`: all clients without one of their own use it"
+            )
+        }
+        None => "`sasl.mechanism` is neither PLAIN nor SCRAM; set external.kafka.authentication".to_owned(),
+    };
+    part.tell(&hit.implied("login"), Fate::Open(advice));
 }
 
 /// Converts `cp-schema-registry.url`.
 pub fn schema_registry(part: &mut Part, hit: &Hit) {
-    url(part, hit, "cp-schema-registry", "schemaRegistry");
+    const PREFIXES: [&str; 4] = ["", "ksql.", "value.converter.", "confluent.controlcenter."];
+    let is_url = |name: &str| name.strip_suffix("schema.registry.url").is_some_and(|prefix| PREFIXES.contains(&prefix));
+    match in_force(part, is_url).filter(|url| url.starts_with("http") && Some(url) != hit.value().as_ref()) {
+        None => url(part, hit, "cp-schema-registry", "schemaRegistry"),
+        // The properties of converters stay as they are, so no other key sets the address.
+        Some(url) if part.chart.section == "connect" => {
+            part.tell(hit, Fate::ignored("a property overrides it"));
+            elsewhere(
+                part,
+                &hit.implied("overridden"),
+                "cp-schema-registry",
+                &["external", "schemaRegistry", "url"],
+                url,
+            );
+        }
+
+        Some(_) => part.tell(hit, Fate::ignored("a property overrides it")),
+    }
 }
 
 /// Converts `cp-kafka-connect.url`.
@@ -60,7 +105,12 @@ fn elsewhere(part: &mut Part, hit: &Hit, chart: &str, path: &[&str], address: St
     let there = part.draft.get(path).and_then(|value| value.as_str()).map(str::to_string);
     match there {
         Some(other) if other != address => {
-            part.tell(hit, Fate::Open(format!("{} is {other}, and one for all", path.join("."))));
+            let loss = if address.starts_with("https:") && !other.starts_with("https:") {
+                ": this component would lose TLS"
+            } else {
+                ""
+            };
+            part.tell(hit, Fate::Open(format!("{} is {other}, and one for all{loss}", path.join("."))));
         }
         _ => {
             part.draft.set(path, address, hit.origin());

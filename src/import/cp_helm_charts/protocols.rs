@@ -2,6 +2,7 @@
 
 use serde_json::json;
 
+use super::environment::in_force;
 use super::listeners::{INSIDE, outside_name};
 use super::part::Part;
 use crate::import::engine::report::Fate;
@@ -71,6 +72,14 @@ fn secure(part: &mut Part, listener: &str, protocol: &str, hit: &Hit) -> bool {
     }
     if has_tls {
         part.set(&["listeners", listener, "tls"], json!({}), hit.origin());
+    }
+    // cpgen sets this property for each listener, which outranks the general one. With SASL, Kafka ignores the general one.
+    if let Some(wanted) = in_force(part, |name| name == "ssl.client.auth").filter(|_| !has_sasl) {
+        part.fill_for(
+            &["config", &format!("listener.name.{listener}.ssl.client.auth")],
+            wanted,
+            "from ssl.client.auth",
+        );
     }
     true
 }

@@ -24,7 +24,9 @@ pub struct Conversion {
     pub files: BTreeMap<String, String>,
     /// The name of the new platform.
     pub name: String,
-    /// Its version.
+    /// The name of the old cluster, or an empty text.
+    pub(super) old_name: String,
+    /// The version of the new platform.
     pub version: PlatformVersion,
     /// True if it keeps its metadata in KRaft.
     pub has_kraft: bool,
@@ -62,6 +64,7 @@ impl Conversion {
             report: Report { lines, notes: Vec::new() },
             files: BTreeMap::new(),
             name,
+            old_name: old.to_owned(),
             version: PlatformVersion(String::new()),
             has_kraft: true,
             done: HashMap::new(),

@@ -33,6 +33,15 @@ pub fn node_ports(c: &mut Conversion, hit: &Hit, ports: &[u64]) {
     }
 }
 
+/// Reports node ports without a host, if the source has advertised the public address of each node.
+pub fn public_nodes(c: &mut Conversion, hit: &Hit) {
+    let path = c.path("expose.nodePort.advertise.host");
+    c.open(
+        &hit.implied("address"),
+        format!("brokers advertise the internal IP of their node instead of its public address; set {path}"),
+    );
+}
+
 /// The settings of the old Services, Ingresses or Routes that may limit who reaches them.
 #[derive(Default)]
 pub struct Limits {

@@ -9,6 +9,7 @@ pub mod input;
 pub mod listeners;
 pub mod names;
 pub mod overrides;
+mod placement;
 pub mod pod;
 pub mod process;
 pub mod properties;

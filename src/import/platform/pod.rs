@@ -1,17 +1,16 @@
 //! Settings of pods that operators and charts take from Kubernetes.
 
-use super::{Conversion, Row, To};
+use super::{Conversion, Row, To, placement};
 pub use crate::import::engine::pod::probe;
-use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, PATCH_POD, Writer, helm, pod, row, scheduling};
 use crate::values::Node;
 
 /// The fields that all sources name as a pod does.
 pub const ROWS: &[Row] = &[
-    row("affinity", To::Code(affinity)),
+    row("affinity", To::Code(placement::affinity)),
     row("tolerations", To::Code(scheduling::tolerations)),
     row("nodeSelector", To::Code(scheduling::node_selector)),
-    row("topologySpreadConstraints", To::Code(spread)),
+    row("topologySpreadConstraints", To::Code(placement::spread)),
     row("priorityClassName", To::Text("priorityClass")),
     row("resources", To::Code(scheduling::resources)),
     row("imagePullSecrets", To::Code(scheduling::pull_secrets)),
@@ -38,48 +37,6 @@ pub fn grace(c: &mut Conversion, hit: &Hit) {
         Some(_) => c.leave(hit, "a pod that hangs would never be replaced"),
         None => c.wrong(hit, "a whole number"),
     }
-}
-
-/// Converts `affinity`. Rules about other pods select them by labels that the new pods do not have.
-pub fn affinity(c: &mut Conversion, hit: &Hit) {
-    const AFFINITY: &[Row] = &[
-        row("nodeAffinity", To::Whole("placement.affinity.nodeAffinity")),
-        row("podAffinity", To::Open("it selects pods by their old labels; write it again in `placement.affinity`")),
-    ];
-    for when in ["preferred", "required"] {
-        for term in c.list(hit, &format!("podAntiAffinity.{when}DuringSchedulingIgnoredDuringExecution")) {
-            let topology = term.text("topologyKey").or(term.text("podAffinityTerm.topologyKey"));
-            keep_apart(c, &term, topology, when);
-        }
-    }
-    c.walk(&[AFFINITY], hit);
-}
-
-fn spread(c: &mut Conversion, hit: &Hit) {
-    if hit.items().is_empty() {
-        c.wrong(hit, "a list");
-    }
-    for rule in hit.items() {
-        let is_soft = rule.text("whenUnsatisfiable").as_deref() == Some("ScheduleAnyway");
-        let topology = rule.text("topologyKey");
-        // An even spread allows several pods on a node.
-        let is_soft = is_soft || topology.as_deref() == Some(HOSTNAME);
-        keep_apart(c, &rule, topology, if is_soft { "preferred" } else { "required" });
-    }
-}
-
-const HOSTNAME: &str = "kubernetes.io/hostname";
-
-fn keep_apart(c: &mut Conversion, hit: &Hit, topology: Option<String>, apart: &str) {
-    let key = match topology.as_deref() {
-        Some(HOSTNAME) => "hosts",
-        Some(topology) if topology.ends_with("/zone") => "zones",
-        _ => return c.open(hit, "it selects pods by their old labels; write it again in `placement.affinity`"),
-    };
-    if c.drafted(&["placement", key]).is_none_or(|before| before != "required") {
-        c.set(&["placement", key], apart, hit.origin());
-    }
-    c.tell(hit, Fate::Mapped(format!("{}.{key}, among the pods of this component", c.path("placement"))));
 }
 
 /// Converts the `securityContext` of a pod or a container.
@@ -128,10 +85,14 @@ pub fn disks(c: &Conversion) -> &'static [&'static str] {
     }
 }
 
+/// The note for a source whose ZooKeeper has one disk.
+pub const TWO_DISKS: &str = "each ZooKeeper server gets two PVCs, for its data and its log; see `zookeeper.storage`";
+
 /// Runs `code` in the section of each disk, for a source that has one disk where cpgen may have two.
 pub fn each_disk(c: &mut Conversion, code: impl Fn(&mut Conversion)) {
     let Some((first, others)) = disks(c).split_first() else { return };
     c.below(&["storage", first], &code);
+    others.iter().for_each(|_| c.note(TWO_DISKS));
     others.iter().for_each(|name| c.again(|c| c.below(&["storage", name], &code)));
 }
 

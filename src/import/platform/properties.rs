@@ -86,7 +86,11 @@ impl Settings {
     /// Writes all properties to `config` of the section.
     pub fn write(&self, c: &mut Conversion) {
         for (name, (value, hit)) in &self.0 {
-            property(c, hit, name, value);
+            match (c.section().first().copied(), name.as_str()) {
+                (Some("connect"), "group.id") => c.map(hit, "groupId", value.as_str()),
+                (Some("ksql"), "ksql.service.id") => c.map(hit, "serviceId", value.as_str()),
+                _ => property(c, hit, name, value),
+            }
         }
     }
 }

@@ -80,8 +80,19 @@ pub fn bootstrap(c: &mut Conversion, hit: &Hit, is_own: bool) {
     }
 }
 
-/// Reports the `tls` and `authentication` of a component's connection if its new listener lacks them.
-pub fn connection(c: &mut Conversion, tls: Option<Hit>, authentication: Option<Hit>) {
+/// Reports what a component's connection to the imported cluster loses or gains: TLS, its principal and its rights.
+pub fn connection(c: &mut Conversion, component: &Hit, tls: Option<Hit>, authentication: Option<Hit>) {
+    let login = authentication.clone().unwrap_or_else(|| component.implied("rights"));
+    if c.has(&["kafka", "authorization"]) {
+        let advice = "the component gets another principal, with `All` on every topic, group and transactional id, and so does whoever \
+                      may use its HTTP interface. Review `cpgen show connections`; to keep its user and ACLs, import it alone";
+        c.open(&login, advice);
+    } else if authentication.is_some() && !c.has(&["external", "kafka"]) {
+        c.open(
+            &login,
+            "the component gets another principal, without the quotas of this one; see `cpgen show connections`",
+        );
+    }
     let Some(name) = c.draft.get(&["kafka", "clientListener"]).and_then(|name| name.as_str()) else { return };
     let has = |path: &[&str]| c.has(&[&["kafka", "listeners", name], path].concat());
     let has_login = has(&["authentication"]) || has(&["tls", "clientAuth"]);

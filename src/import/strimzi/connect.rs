@@ -68,7 +68,7 @@ pub fn workers(c: &mut Conversion, connect: &Object, target: Option<Target>) -> 
             security::external(c, &bootstrap, security);
         }
     }
-    security::connection(c, spec.find("tls"), spec.get("authentication"));
+    security::connection(c, spec, spec.find("tls"), spec.get("authentication"));
     c.within(&names::steps(&section), |c| {
         pod::replicas(c, spec, "replicas", 3);
         external_volumes(c, spec);

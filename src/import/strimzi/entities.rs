@@ -43,7 +43,7 @@ pub fn user(c: &mut Conversion, user: &Object) {
             (Some("tls"), _) => {
                 c.open(
                     &kind,
-                    "its certificate is from the old clients CA: add that CA to `ca.crt`, and plan their renewal",
+                    "its certificate is from the old clients CA: add that CA to `ca.crt` of a Secret that only its listener has, and plan their renewal",
                 );
             }
             (Some("scram-sha-512"), Some(from)) => {

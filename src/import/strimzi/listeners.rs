@@ -156,10 +156,19 @@ fn outside(c: &mut Conversion, name: &str, listener: &Hit, configuration: &Hit, 
         expose::node_ports(c, &kind, &brokers.iter().filter_map(|broker| broker.node_port).collect::<Vec<_>>());
         if let Some(port) = c.number(configuration, "bootstrap.nodePort", &to) {
             c.set(&["expose", way, "bootstrap"], port, kind.origin());
+        } else {
+            c.open(
+                &kind.implied("bootstrap"),
+                format!(
+                    "Kubernetes chose the node port that leads to any broker; set one in {}",
+                    c.path("expose.nodePort.bootstrap")
+                ),
+            );
         }
         match host {
             Some(host) => c.set(&["expose", way, "advertise", "host"], host, kind.origin()),
-            None if hosts.is_empty() => {}
+            None if hosts.is_empty() && configuration.get("preferredNodePortAddressType").is_some() => {}
+            None if hosts.is_empty() => expose::public_nodes(c, &kind),
             None => c.open(&kind, "the hosts follow no pattern; set each in `advertise` of kafka.brokers"),
         }
     }

@@ -147,6 +147,8 @@ fn cluster(c: &mut Conversion, kafka: &Object, pools: &[&Object]) -> Result<(), 
         version::zookeeper(c, hit, |c| nodes::zookeeper(c, hit));
     }
     security::quorum(c, &kafka.hit.implied("mTLS of the quorum"));
+    let advice = "Strimzi keeps other pods away from the inner ports of the brokers; for that, set `security.networkPolicies: true`";
+    c.open(&kafka.hit.implied("NetworkPolicy"), advice);
     c.within(&["kafka"], |c| {
         let mut settings = config(c, &brokers, Config::Kafka);
         listeners::convert(c, kafka, pools, &mut settings);

@@ -107,6 +107,7 @@ fn nodes(c: &mut Conversion, pool: &Object, shared: &Hit, names: Option<&[&str]>
 pub fn zookeeper(c: &mut Conversion, hit: &Hit) {
     pod::replicas(c, hit, "replicas", 3);
     disks(c, hit, Some(&["data", "log"]));
+    c.note(pod::TWO_DISKS);
     super::config(c, hit, Config::ZooKeeper).write(c);
     c.walk(&[workload::ROWS, pod::ROWS], hit);
 }
