@@ -22,6 +22,7 @@ mod boots;
 mod builder;
 mod cargo;
 mod changes;
+mod configurations;
 mod decoding;
 mod differential;
 mod expressions;
@@ -175,6 +176,7 @@ fn trials() -> Vec<Trial> {
         mirror::trials(),
         avro::trials(),
         boots::trials(),
+        configurations::trials(),
         readback::trials(),
         sarif::trials(),
         pipelines::trials(),

@@ -41,6 +41,7 @@ const EXAMPLES: &[(&str, &[&str])] = &[
     ("show", &["endpoints -f orders.yaml"]),
     ("show values", &["kafka.rollGate", "-f orders.yaml --origin", "--live --revision 3 -n streaming"]),
     ("show endpoints", &["-f orders.yaml --json"]),
+    ("show connections", &["-f orders.yaml"]),
     ("show client", &["shop -f orders.yaml -o java"]),
     ("show images", &["-f orders.yaml"]),
     ("show requirements", &["-f orders.yaml"]),

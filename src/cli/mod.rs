@@ -327,6 +327,16 @@ pub enum Show {
         #[arg(long)]
         json: bool,
     },
+    /// Print who connects to Kafka: the listener, the trusted CA, the login, the principal and the rights of each client.
+    #[command(after_help = examples::of("show connections"))]
+    Connections {
+        /// The files and flags that set values.
+        #[command(flatten)]
+        input: Input,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
     /// Print the configuration with which a user connects to Kafka, for Java and for librdkafka.
     #[command(after_help = examples::of("show client"))]
     Client(ShowClient),

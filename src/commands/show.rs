@@ -37,6 +37,7 @@ pub fn run(args: &Show, output: &mut Output) -> Result<(), Failure> {
             values(input.as_ref(), path, *origin)?
         }
         Show::Endpoints { input, json } => endpoints(input, *json, output)?,
+        Show::Connections { input, json } => super::client::connections(input, *json, output)?,
         Show::Client(args) => super::client::show(args, output)?,
         Show::Images { input } => images(input, output)?,
         Show::Requirements { input, output: format } => requirements(input, *format, output)?,
@@ -135,9 +136,10 @@ pub(super) fn table<const N: usize>(head: [&str; N], rows: Vec<[String; N]>) -> 
     let head = head.map(str::to_string);
     let lines: Vec<&[String; N]> = std::iter::once(&head).chain(&rows).collect();
     let width = |column: usize| lines.iter().map(|line| line[column].chars().count()).max().unwrap_or(0);
+    let widths: [usize; N] = std::array::from_fn(width);
     let mut text = String::new();
     for line in &lines {
-        let cells = line.iter().enumerate().map(|(column, cell)| format!("{cell:<0$}", width(column) + 3));
+        let cells = line.iter().enumerate().map(|(column, cell)| format!("{cell:<0$}", widths[column] + 3));
         text.push_str(cells.collect::<String>().trim_end());
         text.push('\n');
     }

@@ -9,11 +9,11 @@ use kube_verdict::source::{Findings, excerpt};
 
 use super::Values;
 use super::component::provisioning::User;
+use super::connections::{BrokerListener, Login, listeners, maps_principals};
 use super::part::binding::Binding;
 use super::part::listener::Listener;
 use super::part::sasl::Mechanism;
 use super::part::secret::SecretKey;
-use super::part::tls::{ClientAuth, ListenerTls};
 use super::resolved::{Context, Instance, bootstrap_servers, is_subject};
 use super::security::{Authority, Certificate, interfaces};
 
@@ -23,8 +23,8 @@ const RULE: &str = "unusable-binding";
 pub(crate) struct BoundUser<'a> {
     /// The place of the binding in the values.
     pub path: Vec<&'a str>,
-    name: &'a str,
-    user: &'a User,
+    pub name: &'a str,
+    pub user: &'a User,
     pub binding: &'a Binding,
 }
 
@@ -63,38 +63,35 @@ pub(crate) fn bound_users(values: &Values) -> impl Iterator<Item = BoundUser<'_>
 pub(crate) fn admitted_namespaces(values: &Values) -> BTreeMap<u32, BTreeSet<Option<&str>>> {
     let mut admitted: BTreeMap<u32, BTreeSet<_>> = BTreeMap::new();
     for bound in bound_users(values) {
-        let further = bound.binding.also_admit.iter().filter_map(|name| open_to_applications(values, name));
-        for listener in further.chain(bound.listener(values).map(|(_, listener)| listener)) {
+        let further =
+            open_to_applications(values).filter(|one| bound.binding.also_admit.iter().any(|name| name == one.name));
+        for listener in further.chain(bound.listener(values)) {
             let namespace = bound.binding.namespace.as_ref().map(|namespace| namespace.0.as_str());
-            admitted.entry(listener.port.0).or_default().insert(namespace);
+            admitted.entry(listener.settings.port.0).or_default().insert(namespace);
         }
     }
     admitted
 }
 
-fn open_to_applications<'v>(values: &'v Values, name: &str) -> Option<&'v Listener> {
-    let kafka = &values.kafka;
-    let is_for_nodes = name == kafka.inter_broker_listener && name != kafka.client_listener;
-    kafka.listeners.get(name).filter(|listener| kafka.enabled && !is_for_nodes && !listener.is_forwarded())
+fn open_to_applications(values: &Values) -> impl Iterator<Item = BrokerListener<'_>> {
+    listeners(&values.kafka).filter(|listener| listener.is_for_applications && !listener.settings.is_forwarded())
 }
 
 impl BoundUser<'_> {
     /// Returns the listener of the application, if one takes its login.
-    pub fn listener<'v>(&self, values: &'v Values) -> Option<(&'v str, &'v Listener)> {
-        let takes = |listener: &Listener| match self.user.scram() {
-            Some((mechanism, _)) => listener.takes(mechanism) && !listener.needs_certificate(),
-            None => {
-                // A certificate from the CA of the nodes could pose as one.
-                let asks = |tls: &ListenerTls| tls.client_auth != ClientAuth::None && tls.node_subject.is_empty();
-                is_subject(self.name) && listener.authentication.is_none() && listener.tls.as_ref().is_some_and(asks)
+    pub fn listener<'v>(&self, values: &'v Values) -> Option<BrokerListener<'v>> {
+        let takes = |listener: &BrokerListener| match listener.login(self.name, self.user.mechanism()) {
+            Some(Login::Scram(_)) => !listener.needs_certificate(),
+            // A certificate from the CA of the nodes could pose as one.
+            Some(Login::Certificate) => {
+                is_subject(self.name) && listener.settings.tls.iter().all(|tls| tls.node_subject.is_empty())
             }
+            _ => false,
         };
-        let names = values.kafka.listeners.keys();
-        names
-            .filter(|name| self.binding.listener.as_ref().is_none_or(|wanted| wanted == *name))
-            .filter_map(|name| Some((name.as_str(), open_to_applications(values, name)?)))
-            .filter(|(_, listener)| takes(listener))
-            .min_by_key(|(_, listener)| !listener.expose.ways().is_empty())
+        open_to_applications(values)
+            .filter(|listener| self.binding.listener.as_ref().is_none_or(|wanted| wanted == listener.name))
+            .filter(takes)
+            .min_by_key(|listener| !listener.settings.expose.ways().is_empty())
     }
 
     fn secret(
@@ -117,7 +114,7 @@ impl BoundUser<'_> {
                 "set `namespace` of the platform",
             )
         })?;
-        let (listener_name, listener) = self.listener(values).ok_or_else(|| {
+        let BrokerListener { name: listener_name, settings: listener, .. } = self.listener(values).ok_or_else(|| {
             let named = self.binding.listener.as_ref().map(|name| format!(" `{}`", excerpt(name))).unwrap_or_default();
             let (login, fix) = match self.user.scram() {
                 Some((mechanism, _)) => (mechanism.name(), "name a key of kafka.listeners in `listener` that has this mechanism and needs no client certificate"),
@@ -142,7 +139,11 @@ impl BoundUser<'_> {
             name,
             bootstrap,
             protocol: listener.exposed_protocol(),
-            ca: listener.tls.as_ref().filter(|tls| !tls.ca.is_empty()).map(|tls| SecretKey::of(&tls.secret, &tls.ca)),
+            ca: listener
+                .tls
+                .as_ref()
+                .filter(|tls| !tls.ca.is_empty())
+                .map(|tls| SecretKey::of(if tls.is_pem() { &tls.secret } else { "" }, &tls.ca)),
             user: self.name.to_owned(),
             credential,
         })
@@ -165,8 +166,7 @@ impl BoundUser<'_> {
                 "give it a `tls.secret` of its own, with `ca.crt`",
             );
         };
-        let mut properties = kafka.config.keys().chain(kafka.config_from_secrets.keys());
-        if properties.any(|name| name.ends_with("principal.mapping.rules") || name == "principal.builder.class") {
+        if maps_principals(kafka) {
             return problem(
                 "brokers turn the subject into another name",
                 "remove `binding`, and issue the certificate yourself",
@@ -227,7 +227,9 @@ pub(super) fn resolve(
             context.warning(findings, RULE, &bound.path, sentence.as_str(), fix);
             format!("{}: {sentence}; {fix}", bound.path.join("."))
         }));
-        for name in bound.binding.also_admit.iter().filter(|name| open_to_applications(values, name).is_none()) {
+        for name in
+            bound.binding.also_admit.iter().filter(|name| open_to_applications(values).all(|one| one.name != *name))
+        {
             let sentence = format!("there is no listener `{}` for applications", excerpt(name));
             let path = [&bound.path[..], &["alsoAdmit"]].concat();
             context.warning(findings, RULE, &path, sentence, "take a key of kafka.listeners");

@@ -2,12 +2,13 @@
 //! on, user input cannot cause errors).
 
 pub(crate) mod binding;
-mod claims;
 pub mod component;
+pub(crate) mod connections;
 mod converters;
 mod exposure;
 pub(crate) mod external;
 mod gitops;
+mod key_help;
 mod mesh;
 pub mod mirror;
 mod monitoring;
@@ -34,6 +35,6 @@ pub use wiring::cluster_id;
 
 pub use crate::moved::in_model::*;
 
-pub(crate) use claims::name_claims;
 pub(crate) use gitops::{RUNNER, ResolvedRunner};
+pub(crate) use key_help::help_with_keys;
 pub(crate) use platform::resolve_planned;

@@ -156,6 +156,7 @@ pub(crate) fn resolve_planned(
     let scale_guard = operations::guard(&context, &mut instances, findings);
     external::check_logins(&context, &instances, findings);
     if !findings.has_errors() {
+        super::connections::check(&context, &instances, findings);
         exposure::check_addresses(&context, &instances, findings);
     }
     exposure::check_patches(&context, findings);

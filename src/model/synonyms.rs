@@ -8,6 +8,7 @@ pub const SYNONYMS: &[(&str, &str)] = &[
     ("commonLabels", ".defaults.labels"),
     ("configuration", "config"),
     ("configurationOverrides", "config"),
+    ("containers", "sidecars"),
     ("customEnv", "env"),
     ("customLivenessProbe", "probes.liveness"),
     ("customReadinessProbe", "probes.readiness"),

@@ -3,19 +3,17 @@
 use kube_verdict::source::Findings;
 use sha2::{Digest, Sha256};
 
-use super::component::{
-    Component, clusters, connect, control_center, kafka, kraft, ksql, rest_proxy, schema_registry, zookeeper,
-};
+use super::component::{Component, clusters, connect, control_center, kafka, kraft, ksql, schema_registry, zookeeper};
 use super::part::format::ClusterId;
 use super::part::http::HttpTls;
 use super::part::sql::{self, Statement};
 use super::resolved::{
-    Cluster, Context, Controllers, Ensemble, Facts, HttpSecurity, HttpServer, Identity, Kafka, MAIN, Peers, Security,
-    addresses, host, object_name, service_name,
+    Cluster, Context, Controllers, Ensemble, Facts, HttpSecurity, HttpServer, Kafka, MAIN, Peers, Security, addresses,
+    host, object_name, service_name,
 };
 use super::section::*;
 use super::values::Values;
-use super::{nodes, security};
+use super::{connections, nodes, security};
 
 /// Derives the facts that several components must agree on.
 pub fn facts(values: &Values, metadata: Metadata) -> Facts {
@@ -31,7 +29,7 @@ pub fn facts(values: &Values, metadata: Metadata) -> Facts {
         metadata,
         unregisters_brokers: false,
         has_pem_interface: security::interfaces(values).iter().any(|one| one.tls.is_some_and(HttpTls::is_pem)),
-        identities: if own.enabled { identities(values) } else { Vec::new() },
+        identities: if own.enabled { connections::identities(values) } else { Vec::new() },
         ensemble: metadata.has_zookeeper().then(|| ensemble(values)).flatten(),
         controllers: metadata.has_controllers().then(|| controllers(values, &cluster)).flatten(),
         peers: match metadata.is_copied() {
@@ -111,34 +109,6 @@ fn kafka(values: &Values, cluster: &Cluster, listener: &str, security: fn(&kafka
 
 fn first_three(hosts: &[String]) -> String {
     hosts[..hosts.len().min(3)].join(",")
-}
-
-/// Returns how the components of the platform prove to its brokers who they are.
-fn identities(values: &Values) -> Vec<Option<Identity>> {
-    let mut clients = Vec::new();
-    let mut add = |component: &'static Component, is_enabled: bool, secrets| {
-        let prefixes = component.client_prefixes.iter().filter(|_| is_enabled);
-        clients.extend(prefixes.map(|prefix| (component.name, *prefix, secrets)));
-    };
-    let (connect, ksql) = (&values.connect, &values.ksql);
-    add(&schema_registry::COMPONENT, values.schema_registry.enabled, &values.schema_registry.config_from_secrets);
-    for (_, own) in clusters(connect, &connect.clusters) {
-        add(&connect::COMPONENT, connect.enabled && own.enabled, &own.config_from_secrets);
-    }
-    add(&rest_proxy::COMPONENT, values.rest_proxy.enabled, &values.rest_proxy.config_from_secrets);
-    for (_, own) in clusters(ksql, &ksql.clusters) {
-        add(&ksql::COMPONENT, ksql.enabled && own.enabled, &own.config_from_secrets);
-    }
-    add(&control_center::COMPONENT, values.control_center.enabled, &values.control_center.config_from_secrets);
-    let security = kafka::of_clients(&values.kafka);
-    let mut all = Vec::new();
-    for (component, prefix, secrets) in clients {
-        let identity = security.of(component).identity(prefix, secrets);
-        if !all.contains(&identity) {
-            all.push(identity);
-        }
-    }
-    all
 }
 
 fn ensemble(values: &Values) -> Option<Ensemble> {

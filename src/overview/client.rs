@@ -2,6 +2,7 @@
 
 use kube_verdict::source::excerpt;
 
+use crate::model::connections::{BrokerListener, Login as Admitted, listeners};
 use crate::model::part::listener::Listener;
 use crate::model::part::oauth::OAuth;
 use crate::model::part::sasl::Mechanism;
@@ -27,6 +28,7 @@ pub(crate) struct Client<'a> {
     listener: &'a Listener,
     bootstrap: String,
     login: Login<'a>,
+    has_certificate: bool,
 }
 
 impl<'a> Client<'a> {
@@ -43,23 +45,19 @@ impl<'a> Client<'a> {
             return Err(("the platform has no brokers".to_owned(), "ask whoever runs external.kafka".to_owned()));
         }
         let scram = values.all_users().find(|(_, name, _)| *name == user).and_then(|(.., declared)| declared.scram());
-        let login = |listener: &'a Listener| match (scram, listener.oauth()) {
-            (Some((mechanism, at)), _) => listener.takes(mechanism).then(|| Login::Password(mechanism, at.clone())),
-            _ if listener.authentication.is_none() => {
-                (is_subject(user) == listener.needs_certificate()).then_some(Login::None)
+        let login = |listener: &BrokerListener<'a>| match listener.login(user, scram.map(|(mechanism, _)| mechanism)) {
+            Some(Admitted::Anonymous | Admitted::Certificate) => Some(Login::None),
+            Some(Admitted::Scram(_)) => scram.map(|(mechanism, at)| Login::Password(mechanism, at.clone())),
+            Some(Admitted::Token) => listener.settings.oauth().map(Login::Token),
+            Some(Admitted::OtherPassword(Mechanism::Plain)) => {
+                Some(Login::Password(Mechanism::Plain, SecretKey::of(YOURS, "password")))
             }
-            _ if is_subject(user) || user == ANONYMOUS => None,
-            (None, Some(oauth)) => Some(Login::Token(oauth)),
-            (None, None) => listener
-                .takes(Mechanism::Plain)
-                .then(|| Login::Password(Mechanism::Plain, SecretKey::of(YOURS, "password"))),
+            // An open listener asks for no name.
+            _ => listener.login(ANONYMOUS, None).filter(|_| scram.is_none() && !is_subject(user)).map(|_| Login::None),
         };
-        let listeners = kafka.listeners.iter().filter(|(name, _)| match wanted {
-            Some(wanted) => *name == wanted,
-            None => **name != kafka.inter_broker_listener || **name == kafka.client_listener,
-        });
-        let fitting = listeners.filter_map(|(name, listener)| Some((name, listener, login(listener)?)));
-        let Some((name, listener, login)) = fitting.min_by_key(|(_, listener, _)| !listener.expose.ways().is_empty())
+        let usable = listeners(kafka).filter(|one| wanted.map_or(one.is_for_applications, |name| name == one.name));
+        let fitting = usable.filter_map(|listener| Some((listener, login(&listener)?)));
+        let Some((chosen, login)) = fitting.min_by_key(|(listener, _)| !listener.settings.expose.ways().is_empty())
         else {
             let which = wanted.map_or("no listener".to_owned(), |name| format!("no listener `{}`", excerpt(name)));
             let names: Vec<&str> = kafka.listeners.keys().map(String::as_str).collect();
@@ -70,7 +68,17 @@ impl<'a> Client<'a> {
             let fix = format!("{remedy}, or take another --listener: {}", names.join(", "));
             return Err((format!("{which} takes the user `{}`", excerpt(user)), fix));
         };
-        Ok(Client { user, mount, name, listener, bootstrap: bootstrap_servers(&platform.instances, name), login })
+        let (name, listener) = (chosen.name, chosen.settings);
+        let has_certificate = chosen.needs_certificate() || chosen.login(user, None) == Some(Admitted::Certificate);
+        Ok(Client {
+            user,
+            mount,
+            name,
+            listener,
+            has_certificate,
+            bootstrap: bootstrap_servers(&platform.instances, name),
+            login,
+        })
     }
 
     fn file(&self, at: &SecretKey) -> String {
@@ -84,7 +92,7 @@ impl<'a> Client<'a> {
 
     fn ca(&self) -> Option<SecretKey> {
         let tls = self.listener.tls.as_ref().filter(|tls| !tls.secret.is_empty() && !tls.ca.is_empty())?;
-        Some(SecretKey::of(&tls.secret, &tls.ca))
+        Some(if tls.is_pem() { SecretKey::of(&tls.secret, &tls.ca) } else { SecretKey::of(YOURS, "ca.crt") })
     }
 
     fn provider_ca(&self) -> Option<SecretKey> {
@@ -93,7 +101,7 @@ impl<'a> Client<'a> {
     }
 
     fn pair(&self) -> Option<[SecretKey; 2]> {
-        self.listener.needs_certificate().then(|| ["tls.crt", "tls.key"].map(|key| SecretKey::of(YOURS, key)))
+        self.has_certificate.then(|| ["tls.crt", "tls.key"].map(|key| SecretKey::of(YOURS, key)))
     }
 
     fn password(&self) -> Option<SecretKey> {

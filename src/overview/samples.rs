@@ -162,7 +162,7 @@ impl Samples<'_> {
         let entries = kafka_verdict::properties::read(file);
         let get = |name: &str| entries.iter().rfind(|entry| entry.name == name).map(|entry| entry.value.as_str());
         let prefix = format!("listener.name.{}.ssl.", get("inter.broker.listener.name")?.to_lowercase());
-        let is_theirs = self.properties(secret).any(|property| *property == format!("{prefix}keystore.key"));
+        let is_theirs = self.properties(secret).any(|property| property.starts_with(&format!("{prefix}keystore.")));
         if !is_theirs || get(&format!("{prefix}client.auth"))? == "none" {
             return None;
         }

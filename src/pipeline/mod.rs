@@ -104,7 +104,7 @@ pub(crate) fn platform<E: From<Findings>>(
     let values = read::<Values>(tree, &FORMATS, findings);
     let mut values = match values {
         Some(values) if !findings.has_errors() => values,
-        values => return Err(crate::model::name_claims(values.as_ref(), tree, take(findings)).into()),
+        values => return Err(crate::model::help_with_keys(values.as_ref(), tree, take(findings)).into()),
     };
     load(&mut values, findings)?;
     if findings.has_errors() {

@@ -37,8 +37,11 @@ pub(super) fn read(object: &mut Cow<TemplateObject>, templates: &Templates) -> R
         let jar = path.strip_suffix("/cpgen.jar").and_then(Jar::in_folder);
         let (jar, bytes) = jar.zip(Templates::binary(&path)).ok_or_else(missing)?;
         let annotations = &mut object.to_mut().annotations;
-        annotations.insert("cpgen.dev/jar-sha256".into(), format!("{:x}", Sha256::digest(bytes)));
-        annotations.insert("cpgen.dev/jar-source".into(), jar.source());
+        for (name, text) in
+            [("cpgen.dev/jar-sha256", format!("{:x}", Sha256::digest(bytes))), ("cpgen.dev/jar-source", jar.source())]
+        {
+            annotations.entry(name.into()).and_modify(|list| *list += &format!(",{text}")).or_insert(text);
+        }
         files.push(StaticFile { field: "binaryData", key, content: STANDARD.encode(bytes) });
     }
     forbid_substitution(object, &files);

@@ -165,7 +165,10 @@ fn a_protocol_that_brokers_run_with_refuses_every_way_back() {
     }
     let kafka = start.kafka.as_mut().unwrap();
     (kafka.started_with, kafka.closed) = ("", Some("orders-kafka-1"));
-    let said =
-        ["does not support a return to 3.4", "--accept version-order", "not checked: the protocol of orders-kafka-1,"];
+    let said = [
+        "does not support a return to 3.4",
+        "--accept version-order",
+        "could not read the protocol of orders-kafka-1,",
+    ];
     lab.ends(&mut start, "-f noted.yaml", 1, &said);
 }

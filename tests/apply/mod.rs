@@ -72,12 +72,12 @@ fn a_killed_kubectl_has_not_said_that_there_is_no_context() {
 fn what_is_wrong_offline_never_reaches_the_cluster() {
     let folder = Folder::with(&[("values.yaml", SMALL), ("wrong.yaml", "kafka: { replica: 3 }")]);
     assert_eq!(folder.run(&["plan", "rebalance", "--output-dir", "newer"]).code, 0);
-    folder.write("newer/plan.json", folder.read("newer/plan.json").replace("\"format\": 3", "\"format\": 5"));
+    folder.write("newer/plan.json", folder.read("newer/plan.json").replace("\"format\": 3", "\"format\": 99"));
     for (args, words) in [
         (&["apply"][..], "--yes"),
         (&["apply", "--yes", "-f", "wrong.yaml"], "replicas"),
         (&["apply", "--yes", "values.yaml"], "write `-f values.yaml`"),
-        (&["apply", "--yes", "newer"], "format 5"),
+        (&["apply", "--yes", "newer"], "format 99"),
     ] {
         let run = run(&folder, Some("exit 1"), args);
         assert!(run.code == 2 && run.stderr.contains(words), "{args:?}: {}", run.stderr);

@@ -46,6 +46,8 @@ impl User {
         ];
         let lab = Lab::new(&files.map(|(name, values)| (name, merged(&base, &values))));
         let mut user = User { site: Site { tool, lab, world: World::answering() }, has_runner, commits: Vec::new() };
+        // Without `kubernetes.mesh`, a sidecar that holds a Job is a finding of its own.
+        user.site.world.admission.injects_sidecar = false;
         user.deliver("good");
         start_watcher(&mut user.site.world);
         user.has_no_finding();

@@ -119,7 +119,7 @@ fn a_revert_of_the_revert_goes_forward_again() {
 fn a_revert_stops_at_a_stage_without_a_rollback() {
     let mut site = Site::new("flux");
     site.interrupt("grown", "03-new-brokers: ");
-    assert!(site.stops("old", &["rolling back 02-new-controllers"]).contains("01-storage is not rolled back"));
+    site.stops("old", &["rolling back 02-new-controllers", "01-storage is not rolled back", "risk[replace-disk]"]);
     assert_eq!(site.versions(), ["7.9.2", "7.9.2"]);
 
     let mut site = Site::new("flux");
@@ -265,7 +265,7 @@ fn keys_in(report: &str) -> Vec<String> {
 #[test]
 fn diff_and_the_runner_agree_on_random_values_and_acceptances() {
     let (mut passes, mut stops) = (0, 0);
-    for seed in 0..std::env::var("CPGEN_HISTORIES").map_or(16, |count| count.parse().unwrap()) {
+    for seed in 0..std::env::var("CPGEN_HISTORIES").map_or(20, |count| count.parse().unwrap()) {
         let (mut dice, mut site) = (Dice(seed), Site::empty(TOOLS[seed as usize % 2]));
         for name in ["before", "after"] {
             let values =
@@ -290,6 +290,11 @@ fn diff_and_the_runner_agree_on_random_values_and_acceptances() {
         let report = diff("commit.yaml");
         let outcome = site.run("commit", End::Never);
         let story = format!("seed {seed}\n{:.3000}\n{}", report.stdout, outcome.said);
+        // Only the cluster has the UIDs of the PVCs, and the report says so.
+        if outcome.said.contains("risk[replace-disk]") {
+            assert!(outcome.code == Some(1) && report.stdout.contains("one more key for each PVC"), "{story}");
+            continue;
+        }
         assert_eq!(outcome.code, Some(report.code as u8), "{story}");
         let last = outcome.said.lines().last().unwrap();
         if last.contains("`accept: {") {

@@ -2,6 +2,7 @@
 
 mod compose;
 mod custom_schemas;
+mod equivalents;
 mod helps;
 mod lint;
 mod mistakes;

@@ -3,6 +3,7 @@
 mod bindings;
 mod browsers;
 mod clusters;
+mod connections;
 mod connectors;
 mod enterprise;
 mod inner_clients;

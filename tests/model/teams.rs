@@ -44,7 +44,10 @@ fn each_team_has_a_job_for_its_names() {
     let job = Instance::of(&objects, "provisioning", Some("shop"));
     assert_eq!(job.workload()["metadata"]["labels"]["cpgen.dev/team"], "shop");
     assert_eq!(job.volume("program")["projected"]["sources"][0]["configMap"]["name"], "orders-provisioning-program");
-    let programs = objects.of_kind("ConfigMap").filter(|map| !map["binaryData"].is_null()).count();
+    let programs = objects
+        .of_kind("ConfigMap")
+        .filter(|map| !map["binaryData"].is_null() && map["metadata"]["labels"]["app.kubernetes.io/name"] != "kafka")
+        .count();
     assert_eq!(programs, 2, "all Jobs have the same two jars");
     // The workers read the Secrets of all connectors.
     assert!(Instance::of(&objects, "connect", None).volume("connectors").to_string().contains("database"));

@@ -41,7 +41,7 @@ fn no_jar_is_stale() {
 /// `kubectl apply` repeats a ConfigMap in an annotation of at most 256 KiB. Its metadata needs some of them.
 #[test]
 fn each_jar_fits_client_side_apply() {
-    assert_eq!(jars().len(), 11);
+    assert_eq!(jars().len(), 12);
     for jar in jars() {
         let encoded = fs::metadata(project(&jar)).expect("a file").len() * 4 / 3;
         assert!(encoded < 240 << 10, "{jar} has {encoded} bytes in base64: split it, as java/README.md says");
@@ -63,8 +63,9 @@ fn config_maps_name_digest_and_source_and_the_manual_lists_each_jar() {
         for (_, encoded) in map["binaryData"].as_object().into_iter().flatten() {
             let digest = format!("{:x}", Sha256::digest(STANDARD.decode(encoded.as_str().unwrap()).unwrap()));
             let annotations = &map["metadata"]["annotations"];
-            assert_eq!(annotations["cpgen.dev/jar-sha256"], digest);
-            assert!(project(annotations["cpgen.dev/jar-source"].as_str().unwrap()).is_dir());
+            let listed = |name: &str| annotations[name].as_str().unwrap().split(',');
+            assert!(listed("cpgen.dev/jar-sha256").any(|one| one == digest));
+            assert!(listed("cpgen.dev/jar-source").all(|folder| project(folder).is_dir()));
             digests.insert(digest);
         }
     }

@@ -67,7 +67,7 @@ const ANNOTATIONS: &[Entry] = &[
     [
         "cpgen.dev/jar-sha256",
         "ConfigMaps",
-        "The digest of the jar in it, [which you can check](../concepts/pods.md#check-a-jar).",
+        "The digest of each jar in it, with commas between them, [which you can check](../concepts/pods.md#check-a-jar).",
     ],
     ["cpgen.dev/jar-source", "ConfigMaps", "The folder of cpgen's repository with the main source of that jar."],
     ["cpgen.dev/reload", "ConfigMaps", "`live`: pods read it again by themselves, so it is no part of the checksum."],

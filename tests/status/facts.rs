@@ -200,7 +200,7 @@ fn the_stage_and_the_lock_are_shown() {
     // The run has been killed.
     site.kept[1]["metadata"]["managedFields"] = json!([{ "time": "2020-01-01T00:00:00Z" }]);
     let screen = site.screen(0);
-    assert!(screen.contains("no lock") && screen.contains("next: cpgen apply up"), "{screen}");
+    assert!(screen.contains("no lock") && screen.contains("`cpgen apply up --accept migration-final`"), "{screen}");
 }
 
 #[test]

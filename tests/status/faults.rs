@@ -10,6 +10,7 @@ use super::peer::closed_port;
 use super::site::Site;
 use super::{KAFKA, next};
 use crate::support::binary::project;
+use crate::support::incident::ClientFault;
 
 /// The kind of the first problem, or after `warning:` that of the first warning, and what causes it.
 pub type Fault = (&'static str, fn(&mut Site));
@@ -341,8 +342,14 @@ fn every_kind_has_a_fault_and_a_row_in_the_manual() {
         .map(|path| std::fs::read_to_string(project(path)).unwrap());
     let variants = source.split("pub enum Kind {").nth(1).unwrap().split('}').next().unwrap();
     let faults = [COMEBACK, CLIENTS, PODS, KAFKA_ITSELF, WORK, STRICT, STREAMS, super::drains::WAITS].concat();
+    // `applications.rs` has the failed check.
+    let of_clients = Vec::from_iter(ClientFault::ROUNDS.into_iter().flat_map(ClientFault::of_round));
     for variant in variants.lines().filter_map(|line| line.trim().strip_suffix(',')) {
-        let mut kinds = faults.iter().map(|(kind, _)| kind.trim_start_matches("warning:"));
+        let mut kinds = faults
+            .iter()
+            .map(|(kind, _)| kind.trim_start_matches("warning:"))
+            .chain(of_clients.iter().map(|fault| fault.kind.as_str()))
+            .chain(["check-failed"]);
         let kind = kinds.find(|kind| kind.replace('-', "").eq_ignore_ascii_case(variant)).expect(variant);
         assert!(page.contains(&format!("`{kind}`")), "{kind}");
     }

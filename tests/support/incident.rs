@@ -68,7 +68,7 @@ pub struct ClientFault {
     /// One attempt of the application.
     pub client: String,
     /// One warning has this kind, and all these words.
-    kind: String,
+    pub kind: String,
     words: Vec<String>,
     /// The edit that the warning advises.
     pub values: Option<Value>,

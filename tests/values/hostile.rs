@@ -356,7 +356,7 @@ fn around(field: &Field) -> Value {
     if contains(".tls.") && !contains("expose") {
         let below = field.path.iter().rev().take_while(|step| *step != "tls").count();
         let tls = match section {
-            "kafka" | "kraft" => json!({"secret": "x", "clientAuth": "required"}),
+            "kafka" | "kraft" if !contains(".password.") => json!({"secret": "x", "clientAuth": "required"}),
             _ if contains("external") || contains("mirrors") => json!({"secret": "x"}),
             _ => json!({"secret": "x", "password": {"secret": "x", "key": "x"}}),
         };

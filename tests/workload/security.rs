@@ -34,6 +34,9 @@ const KEY: &str = "listener.name.own.ssl.keystore.key";
 const TRUST: &str = "listener.name.own.ssl.truststore.location";
 
 fn tls() -> Vec<Case> {
+    let with_jks = || {
+        own(json!({ "tls": { "secret": "s", "clientAuth": "required", "password": { "secret": "p", "key": "k" } } }))
+    };
     let between = || json!({ "interBrokerListener": "own" });
     vec![
         case("listeners.*.tls.secret", own(json!({ "tls": { "secret": "s" } })), |i| {
@@ -49,6 +52,16 @@ fn tls() -> Vec<Case> {
             i.property("listener.name.own.ssl.client.auth") == Some("requested")
                 && i.property("listener.name.own.ssl.truststore.type") == Some("PEM")
                 && comes_from(i, TRUST, "s", "ca.crt")
+        }),
+        case("listeners.*.tls.password.secret", with_jks(), |i| {
+            i.property("listener.name.own.ssl.keystore.type") == Some("JKS")
+                && comes_from(i, "listener.name.own.ssl.keystore.location", "s", "keystore.jks")
+                && comes_from(i, "listener.name.own.ssl.keystore.password", "p", "k")
+                && i.secret(KEY).is_none()
+        }),
+        case("listeners.*.tls.password.key", with_jks(), |i| {
+            comes_from(i, TRUST, "s", "truststore.jks")
+                && comes_from(i, "listener.name.own.ssl.truststore.password", "p", "k")
         }),
         case("brokers trust each other", merged(&own(json!({ "tls": { "secret": "s" } })), &between()), |i| {
             comes_from(i, TRUST, "s", "ca.crt") && i.property("inter.broker.listener.name") == Some("OWN")
@@ -304,6 +317,11 @@ fn controllers() -> Vec<Case> {
     let plain = json!({ "plain": { "secret": "s", "brokers": "nodes", "clients": "c" } });
     let dialled = |listener| merged(&own(listener), &json!({ "listener": "own" }));
     vec![
+        case("a JKS", dialled(json!({ "tls": { "secret": "s", "password": { "secret": "p", "key": "k" } } })), |i| {
+            let brokers = Instance::of(i.objects, "kafka", None);
+            comes_from(i, "listener.name.own.ssl.key.password", "p", "k")
+                && comes_from(&brokers, TRUST, "s", "truststore.jks")
+        }),
         case("listeners.*.tls", dialled(json!({ "tls": tls })), |i| {
             let brokers = Instance::of(i.objects, "kafka", None);
             i.property("listeners") == Some("OWN://:9777,CONTROLLER://:9093")

@@ -46,7 +46,12 @@ data:
     # login_properties FILE: prints the properties of a client where users log in. That listener may want a certificate too.
     login_properties() {
       local line
-      cat "$1"
+      while IFS= read -r line; do
+        if [[ $line == ssl.truststore.password.file=* && -f ${line#*=} ]]; then
+          line=ssl.truststore.password=$(escaped "$(<"${line#*=}")")
+        fi
+        printf '%s\n' "$line"
+      done <"$1"
       while IFS= read -r line; do
         [[ $line != ssl.keystore.* ]] || printf '%s\n' "$line"
       done </tmp/client.properties
@@ -70,4 +75,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "774efad0847df89cfc887b93a5f65b36"
+  checksum: cf38b2506464ab252ced9a6f78027194

@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "774efad0847df89cfc887b93a5f65b36"
+        cpgen.dev/config-checksum: cf38b2506464ab252ced9a6f78027194
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-4366859696
+  name: orders-provisioning-1930ac7a01
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: b76863ca0746fd7f90739e5d35e8ecbb
+        cpgen.dev/config-checksum: "03ae3a2c077e4367ed37b04ba9eef3c2"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

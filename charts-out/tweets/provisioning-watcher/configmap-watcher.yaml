@@ -37,7 +37,12 @@ data:
     # login_properties FILE: prints the properties of a client where users log in. That listener may want a certificate too.
     login_properties() {
       local line
-      cat "$1"
+      while IFS= read -r line; do
+        if [[ $line == ssl.truststore.password.file=* && -f ${line#*=} ]]; then
+          line=ssl.truststore.password=$(escaped "$(<"${line#*=}")")
+        fi
+        printf '%s\n' "$line"
+      done <"$1"
       while IFS= read -r line; do
         [[ $line != ssl.keystore.* ]] || printf '%s\n' "$line"
       done </tmp/client.properties
@@ -61,4 +66,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "686f79b478a138a3914fc2f7f0b19a14"
+  checksum: "6773caaa0a9c2f360446b3261d5953f8"

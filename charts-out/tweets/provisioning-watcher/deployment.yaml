@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "686f79b478a138a3914fc2f7f0b19a14"
+        cpgen.dev/config-checksum: "6773caaa0a9c2f360446b3261d5953f8"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -36,7 +36,12 @@ data:
     # login_properties FILE: prints the properties of a client where users log in. That listener may want a certificate too.
     login_properties() {
       local line
-      cat "$1"
+      while IFS= read -r line; do
+        if [[ $line == ssl.truststore.password.file=* && -f ${line#*=} ]]; then
+          line=ssl.truststore.password=$(escaped "$(<"${line#*=}")")
+        fi
+        printf '%s\n' "$line"
+      done <"$1"
       while IFS= read -r line; do
         [[ $line != ssl.keystore.* ]] || printf '%s\n' "$line"
       done </tmp/client.properties

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-c4beb246a8
+  name: tweets-provisioning-27fce04589
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: de4b8170173116c7428672d7c23e2643
+        cpgen.dev/config-checksum: "5b4cd251209d0f02bd0e66400cd55428"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

@@ -1,5 +1,6 @@
 //! All cases, in the order in which they run. Cases that share a cluster are next to each other.
 
+mod access;
 mod admission;
 mod alerting;
 mod answers;
@@ -177,6 +178,7 @@ pub const CASES: &[&[Case]] = &[
     pace::CASES,
     incidents::CASES,
     clients::CASES,
+    access::CASES,
     failover::CASES,
     backup::CASES,
     bitnami::CASES,

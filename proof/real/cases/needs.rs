@@ -85,7 +85,7 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
         build::go::source_of("prometheus-operator")?;
         build::go::build("prometheus")?;
     }
-    if has_any(chosen, &["applications::", "status::incidents"]) {
+    if has_any(chosen, &["applications::", "status::incidents", "status::clients", "access::"]) {
         build::conda::kcat()?;
     }
     if has_any(chosen, &["backup::", "minimal_plans::restore"]) {
@@ -104,7 +104,7 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
     if has_any(chosen, &["governed::life"]) {
         build::go::build("kube-router")?;
     }
-    if has_any(chosen, &["upgrading::cpgen_106782ae_apply"]) {
+    if has_any(chosen, &["upgrading::cpgen_a1f136af_apply"]) {
         build::released_cpgen(upgrading::LAST_RELEASE)?;
     }
     if has_any(chosen, &["connection::"]) {

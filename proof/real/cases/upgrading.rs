@@ -50,13 +50,19 @@ pub const CASES: &[Case] = &[
         run: |stand| from_release(stand, "tests/releases/106782ae", Tool::Kubectl),
     },
     Case {
-        name: "upgrading::cpgen_106782ae_apply",
+        name: "upgrading::cpgen_a1f136af_kubectl",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
-        run: |stand| from_release(stand, "tests/releases/106782ae", Tool::Cpgen),
+        run: |stand| from_release(stand, "tests/releases/a1f136af", Tool::Kubectl),
     },
     Case {
-        name: "upgrading::cpgen_106782ae_apply_mid_plan",
+        name: "upgrading::cpgen_a1f136af_apply",
+        shape: Shape::Real(Shared::Nothing),
+        when: When::LongNewest,
+        run: |stand| from_release(stand, "tests/releases/a1f136af", Tool::Cpgen),
+    },
+    Case {
+        name: "upgrading::cpgen_a1f136af_apply_mid_plan",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
         run: from_unfinished_plan,
@@ -64,7 +70,7 @@ pub const CASES: &[Case] = &[
 ];
 
 /// The commit of the release whose binary the cases run.
-pub const LAST_RELEASE: &str = "106782ae";
+pub const LAST_RELEASE: &str = "a1f136af";
 
 /// What installs and upgrades a platform.
 #[derive(Clone, Copy)]

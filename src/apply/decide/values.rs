@@ -39,8 +39,8 @@ impl Chooser<'_> {
         self.course.notes.extend(remarks.notes);
         self.course.objections.extend(remarks.objections);
         let way = case.and_then(|case| self.way_for(case, new));
-        if let (Err(error), Some(obstacle)) = (&way, remarks.obstacle) {
-            if self.tool.is_some() {
+        if let Some(obstacle) = remarks.obstacle {
+            if let (Err(error), Some(_)) = (&way, &self.tool) {
                 return Err(Error::Stopped(format!("{obstacle} A new plan from there has stopped: {}", error.line())));
             }
             self.note(obstacle);

@@ -5,7 +5,7 @@ mod unchecked;
 
 pub(super) use settings::minor;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use kube_verdict::report::Options;
 use kube_verdict::schema::open::{Crd, Location, crds};
 use kube_verdict::schema::{resources, without_secrets};
 use kube_verdict::source::{Findings, Source, visible};
-use kube_verdict::verdict::{Examined, Examiner, Outcome, Status, Verdict};
+use kube_verdict::verdict::{Examined, Examiner, FolderFaults, Outcome, Status, Verdict};
 use kube_verdict::yaml::parse;
 use rayon::prelude::*;
 
@@ -114,15 +114,45 @@ struct Judged {
     examined: Examined,
     /// The program that reads the file instead of a cluster.
     reader: Option<Reader>,
+    /// True if it may have a Service, or an object that names one.
+    mentions_service: bool,
 }
 
 fn judged(examiner: &Examiner, file: &File, kustomizations: &Kustomizations) -> std::io::Result<Judged> {
+    judged_in_folder(examiner, file, kustomizations, None)
+}
+
+fn judged_in_folder(
+    examiner: &Examiner,
+    file: &File,
+    kustomizations: &Kustomizations,
+    of_folder: Option<FolderFaults>,
+) -> std::io::Result<Judged> {
     let source = file.read()?;
-    let mut examined = examine(examiner, file, &source);
+    let mut examined = examine(examiner, file, &source, of_folder);
     let reader = reader(file, &source, &examined).filter(|_| !kustomizations.is_resource(&file.path));
     crate::passwords::mask_findings(&mut examined.outcomes);
     keep_only_lines(&mut examined, &source);
-    Ok(Judged { examined, reader })
+    let mentions_service =
+        !examined.defines && ["Service", "service", "Route"].iter().any(|word| source.text.contains(word));
+    Ok(Judged { examined, reader, mentions_service })
+}
+
+/// Returns the files whose references the other files of their folder decide, each by its index.
+fn folder_faults(all: &[(&File, std::io::Result<Judged>)]) -> Vec<(usize, FolderFaults)> {
+    let is_linked = |one: &Judged| one.reader.is_none() && (one.mentions_service || !one.examined.pods_in.is_empty());
+    let mut folders: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (index, (file, _)) in all.iter().enumerate().filter(|(_, (_, one))| one.as_ref().is_ok_and(is_linked)) {
+        folders.entry(file.path.parent()).or_default().push(index);
+    }
+    let of_folder = |indexes: &Vec<usize>| {
+        let (indexes, sources): (Vec<usize>, Vec<_>) =
+            indexes.iter().filter_map(|index| Some((*index, all[*index].0.read().ok()?))).unzip();
+        FolderFaults::of(&sources).into_iter().map(move |(position, faults)| (indexes[position], faults))
+    };
+    let folders = Vec::from_iter(folders.into_values().filter(|indexes| indexes.len() > 1));
+    // One file starts no threads.
+    if folders.is_empty() { Vec::new() } else { folders.par_iter().flat_map_iter(of_folder).collect() }
 }
 
 /// Lets the findings of a file keep only the lines that they show. Otherwise each file with a finding would stay in memory.
@@ -141,8 +171,8 @@ fn keep_only_lines(examined: &mut Examined, source: &Arc<Source>) {
 }
 
 /// Judges a file. Values of cpgen are rendered first.
-fn examine(examiner: &Examiner, file: &File, source: &Arc<Source>) -> Examined {
-    let mut examined = examiner.examine(source);
+fn examine(examiner: &Examiner, file: &File, source: &Arc<Source>, of_folder: Option<FolderFaults>) -> Examined {
+    let mut examined = examiner.examine_in_folder(source, of_folder);
     if examined.has_errors() {
         if has_no_object(&examined) && values::is_values(source) {
             let mut examined = values::examine(source, &file.path, &Input::default(), &examiner.exceptions);
@@ -306,6 +336,9 @@ fn verdict<'a>(
         all.par_iter_mut()
             .filter(|(_, one)| one.is_ok())
             .for_each(|(file, one)| *one = judged(examiner, file, kustomizations));
+    }
+    for (index, faults) in if examiner.schemas.rules { folder_faults(&all) } else { Vec::new() } {
+        all[index].1 = judged_in_folder(examiner, all[index].0, kustomizations, Some(faults));
     }
     let mut verdict = Verdict::default();
     let mut unread = Vec::new();

@@ -102,12 +102,8 @@ fn resolve(context: &Context, findings: &mut Findings) -> Vec<Instance> {
         let fix = "set `replicas: 1`; or make sessions stick to a pod, and set `advertised.listeners` in `config`";
         context.warning(findings, "exposed-consumers", &[COMPONENT.key, key], sentence, fix);
     }
-    let trusts_pem = context
-        .facts
-        .kafka
-        .as_ref()
-        .and_then(|kafka| kafka.security.tls.as_ref())
-        .is_some_and(|tls| tls.trust.is_some());
+    let trusts_pem =
+        context.facts.kafka.as_ref().and_then(|kafka| kafka.security.tls.as_ref()).is_some_and(|tls| tls.trusts_pem());
     if own.enabled
         && trusts_pem
         && http.truststore_password(&workload).is_some()

@@ -1,6 +1,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::secret::SecretKey;
+
 /// TLS on a listener. Certificates come from Secrets of type `kubernetes.io/tls`, as cert-manager writes them:
 /// `tls.crt` and `tls.key`. The key may be in PKCS#8, PKCS#1 or SEC1.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
@@ -22,6 +24,9 @@ pub struct ListenerTls {
     /// Subject of the certificate in `secret`, such as `CN=orders-node`. On this listener alone it is the super user
     /// `cpgen-node`, so the same subject from the CA of another listener gets no access.
     pub node_subject: String,
+    /// The password of Java key stores. With it, `secret` has `keystore.jks` and `truststore.jks`, and `clientSecret` has
+    /// `keystore.jks`. Unset: they have PEM files.
+    pub password: Option<SecretKey>,
 }
 
 impl Default for ListenerTls {
@@ -33,7 +38,20 @@ impl Default for ListenerTls {
             client_secret: String::new(),
             reload: false,
             node_subject: String::new(),
+            password: None,
         }
+    }
+}
+
+impl ListenerTls {
+    /// True if `secret` has its certificate as PEM.
+    pub(crate) fn is_pem(&self) -> bool {
+        !self.secret.is_empty() && self.password.is_none()
+    }
+
+    /// The key of `secret` with the CAs to trust. Empty: those of Java.
+    pub(crate) fn trust_key(&self) -> &str {
+        if self.password.is_some() && self.ca == CA { "truststore.jks" } else { &self.ca }
     }
 }
 

@@ -29,7 +29,12 @@ pub fn principal(user: &str) -> String {
 
 /// True if brokers check permissions. Nobody knows it of a cluster outside the platform.
 pub fn has_authorizer(context: &Context) -> bool {
-    let kafka = &context.values.kafka;
+    checks_acls(context.values)
+}
+
+/// [`has_authorizer`] for values alone.
+pub(crate) fn checks_acls(values: &crate::model::Values) -> bool {
+    let kafka = &values.kafka;
     let is_said = kafka.config.contains_key(CLASS) || kafka.config_from_secrets.contains_key(CLASS);
     !kafka.enabled || kafka.authorization.is_some() || is_said
 }

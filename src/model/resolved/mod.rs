@@ -88,4 +88,6 @@ pub(crate) use topics::{SELF_BALANCING, TIERED_STORAGE, check_tiered, enable_mig
 pub use topics::{default_min_isr, default_replicas, enterprise, replication, topic_defaults};
 
 pub use crate::moved::in_resolved::*;
+pub(crate) use authorization::checks_acls;
+pub(crate) use security::KEY_STORE;
 pub(crate) use volumes::{SECRETS_VOLUME, secret_path};

@@ -35,7 +35,12 @@ pub struct Tls {
     pub identity: Option<String>,
     /// True if a renewal of its own certificate needs no restart.
     pub reloads: bool,
+    /// The password of both stores, if they are JKS.
+    pub password: Option<SecretKey>,
 }
+
+/// The key of a Secret with a certificate and its key as JKS.
+pub(crate) const KEY_STORE: &str = "keystore.jks";
 
 /// The class of `java/` that follows the mounted Secrets. It finds them by the location of the trust store.
 const RELOADING: &str = "dev.cpgen.tls.ReloadingEngines";
@@ -52,7 +57,18 @@ impl Tls {
             trust: is_named.then(|| SecretKey { secret: trust.to_string(), key: ca.to_string() }),
             identity: (!identity.is_empty()).then(|| identity.to_string()),
             reloads: false,
+            password: None,
         }
+    }
+
+    /// True if it has its CAs as PEM.
+    pub(crate) fn trusts_pem(&self) -> bool {
+        self.trust.is_some() && self.password.is_none()
+    }
+
+    /// Returns where its own certificate is.
+    fn certificate(&self) -> Option<SecretKey> {
+        Some(SecretKey::of(self.identity.as_ref()?, if self.password.is_some() { KEY_STORE } else { "tls.crt" }))
     }
 
     /// True if it needs the class that reloads certificates.
@@ -64,7 +80,8 @@ impl Tls {
     pub fn properties(&self, prefix: &str, properties: &mut Properties) {
         for (store, is_there) in [("keystore", self.identity.is_some()), ("truststore", self.trust.is_some())] {
             if is_there {
-                properties.set(&format!("{prefix}ssl.{store}.type"), "PEM");
+                properties
+                    .set(&format!("{prefix}ssl.{store}.type"), if self.password.is_some() { "JKS" } else { "PEM" });
             }
         }
         if self.is_reloading() {
@@ -76,13 +93,22 @@ impl Tls {
     /// too long for a property.
     pub fn secrets(&self, prefix: &str) -> Vec<(String, SecretKey)> {
         let mut all = Vec::new();
-        if let Some(secret) = &self.identity {
-            let key = |key: &str| SecretKey { secret: secret.clone(), key: key.to_string() };
-            all.push((format!("{prefix}ssl.keystore.certificate.chain"), key("tls.crt")));
-            all.push((format!("{prefix}ssl.keystore.key"), key("tls.key")));
+        let mut add = |property: &str, at: &SecretKey| all.push((format!("{prefix}ssl.{property}"), at.clone()));
+        match (self.certificate(), &self.password) {
+            (Some(store), Some(password)) => {
+                add("keystore.location", &store);
+                add("keystore.password", password);
+                add("key.password", password);
+            }
+            (Some(chain), None) => {
+                add("keystore.certificate.chain", &chain);
+                add("keystore.key", &SecretKey::of(&chain.secret, "tls.key"));
+            }
+            (None, _) => {}
         }
         if let Some(trust) = &self.trust {
-            all.push((format!("{prefix}ssl.truststore.location"), trust.clone()));
+            add("truststore.location", trust);
+            self.password.iter().for_each(|password| add("truststore.password", password));
         }
         all
     }
@@ -130,8 +156,7 @@ impl Security {
         if let Some((_, login)) = &self.sasl {
             return Some(Identity::Login(own("sasl.jaas.config").unwrap_or_else(|| login.clone())));
         }
-        let usual = self.tls.as_ref()?.identity.clone();
-        let usual = usual.map(|secret| SecretKey { secret, key: "tls.crt".to_string() });
+        let usual = self.tls.as_ref()?.certificate();
         own("ssl.keystore.certificate.chain").or(usual).map(Identity::Certificate)
     }
 

@@ -89,13 +89,7 @@ pub fn replication(context: &Context, properties: &mut Properties) {
 pub fn enterprise(context: &Context, properties: &mut Properties) {
     if let Some(kafka) = context.facts.kafka.as_ref().filter(|_| context.is_enterprise()) {
         properties.set(SELF_BALANCING, true);
-        for topic in [
-            "confluent.balancer.topic.replication.factor",
-            "confluent.cluster.link.metadata.topic.replication.factor",
-            "confluent.license.topic.replication.factor",
-            "confluent.metadata.topic.replication.factor",
-            "confluent.security.event.logger.exporter.kafka.topic.replicas",
-        ] {
+        for topic in kafka_verdict::dialect::cpgen::ENTERPRISE_TOPICS {
             properties.set(topic, kafka.replication());
         }
     }

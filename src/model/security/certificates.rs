@@ -123,7 +123,7 @@ impl Collected<'_> {
         hosts: &[&str],
     ) {
         let domains: Vec<String> = pools.map(|pool| format!("*.{}", pool.domain)).collect();
-        let Some(tls) = listener.tls.as_ref().filter(|tls| !tls.secret.is_empty() && !domains.is_empty()) else {
+        let Some(tls) = listener.tls.as_ref().filter(|tls| tls.is_pem() && !domains.is_empty()) else {
             return;
         };
         let subject = self.subject(tls).filter(|_| is_dialled || !tls.node_subject.is_empty());

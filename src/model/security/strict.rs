@@ -109,7 +109,7 @@ impl Filler<'_> {
     fn between_nodes(&mut self, path: &[&str]) {
         let is_ours = self.certificate(path, "node");
         let mut tls = json!({});
-        if is_ours || self.is_strict {
+        if (is_ours || self.is_strict) && !self.has(path, &["tls", "password"]) {
             tls["reload"] = true.into();
         }
         if (is_ours || self.is_strict) && !self.has(path, &["authentication"]) {
@@ -142,6 +142,7 @@ impl Filler<'_> {
         let value = |tree: &Tree, keys: &[&str]| text(tree, &[path, keys].concat());
         if value(self.tree, &["expose", "loadBalancer", "terminatesTls"]) != "true"
             && (self.certificate(path, "kafka") || self.is_strict)
+            && !self.has(path, &["tls", "password"])
         {
             self.set(path, json!({ "tls": { "reload": true } }));
         }

@@ -36,7 +36,9 @@ pub fn judge(observation: &Observation, findings: &mut Findings) {
             }
             false => with_way_out(observation, pod, unready(observation, pod), findings),
         };
-        findings.of(layer(pod, problem.kind)).problem(problem);
+        // A component that merely starts is the cause of nothing.
+        let only_starts = !roll::is_node(pod) && observation.cause(pod).trouble == Trouble::Starts;
+        findings.of(if only_starts { Layer::Waiting } else { layer(pod, problem.kind) }).problem(problem);
     }
 }
 

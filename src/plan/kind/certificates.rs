@@ -18,9 +18,7 @@ fn secrets(state: &State) -> IndexMap<Vec<&str>, &str> {
     let mut all = IndexMap::new();
     for (section, listeners) in [("kafka", &values.kafka.listeners), ("kraft", &values.kraft.listeners)] {
         let with_tls = listeners.iter().filter_map(|(name, listener)| Some((name, listener.tls.as_ref()?)));
-        for (name, tls) in
-            with_tls.filter(|(_, tls)| values.kafka.enabled && !tls.secret.is_empty() && tls.ca == "ca.crt")
-        {
+        for (name, tls) in with_tls.filter(|(_, tls)| values.kafka.enabled && tls.is_pem() && tls.ca == "ca.crt") {
             all.insert(vec![section, "listeners", name.as_str(), "tls"], tls.secret.as_str());
         }
     }

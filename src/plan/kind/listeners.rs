@@ -209,7 +209,7 @@ fn admit_applications(now: &State, target: &State, temporary: &[(String, String)
     let mut admitted: BTreeMap<Vec<&str>, BTreeSet<&str>> = BTreeMap::new();
     for State { values, side, .. } in [now, target] {
         for bound in bound_users(values) {
-            let listener = bound.listener(values).map(|(name, _)| name);
+            let listener = bound.listener(values).map(|listener| listener.name);
             let stand_in = temporary.iter().filter(|(name, _)| Some(name.as_str()) == listener).map(|(_, other)| other);
             let names = stand_in.chain(&bound.binding.also_admit).map(String::as_str).chain(listener);
             if !admitted.contains_key(&bound.path) {

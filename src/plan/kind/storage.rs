@@ -104,7 +104,7 @@ pub(in crate::plan) fn replace(draft: &mut Draft) -> Result<(), Findings> {
         rule: RiskName::REPLACE_DISK.to_string(),
         object: format!("platform/{}", now.platform.name),
         sentence: format!(
-            "the PVCs of {} are deleted, and their nodes copy the data from each other",
+            "the PVCs of {} are deleted, and their nodes copy the data from each other. The run asks for one more key for each PVC",
             edit.path.join(".")
         ),
         handled: false,

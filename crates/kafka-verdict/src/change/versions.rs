@@ -4,6 +4,7 @@ use kube_verdict::diff::{Risk, Stake};
 
 use super::Pair;
 use super::storage::has_claim;
+use crate::dialect::cpgen;
 use crate::platform::image::{Image, version};
 use crate::platform::process::{Process, Program};
 
@@ -13,7 +14,7 @@ pub fn risks(pair: &Pair) -> Vec<Risk> {
     match old.program {
         // Metadata that moves is a risk of its own.
         Program::Kafka if old.is_kraft() == new.is_kraft() => {
-            [order(pair, before, after), edition(new, before, after)].into_iter().flatten().collect()
+            [order(pair, before, after), edition(pair, before, after)].into_iter().flatten().collect()
         }
         Program::Ksql => state(new, before, after).into_iter().collect(),
         _ => Vec::new(),
@@ -76,8 +77,10 @@ fn order(pair: &Pair, before: Image, after: Image) -> Option<Risk> {
     Some(new.risk(Stake::Service, "version-order", sentence, instead))
 }
 
-fn edition(new: &Process, before: Image, after: Image) -> Option<Risk> {
-    (before.is_enterprise && !after.is_enterprise && new.is_kraft()).then(|| {
+fn edition(Pair { old, new, .. }: &Pair, before: Image, after: Image) -> Option<Risk> {
+    // If only its name has said that the old image is `cp-server`, the new one may be a copy of it.
+    let may_be_copy = new.is_renamed && !new.has_community_jars() && !cpgen::is_enterprise(&old.properties);
+    (before.is_enterprise && !after.is_enterprise && !may_be_copy && new.is_kraft()).then(|| {
         let sentence = "nodes of the community edition cannot read the metadata of the enterprise edition: it must be converted \
                         while the whole cluster is stopped";
         let instead = "keep the enterprise edition (in cpgen's values: `platform.edition: enterprise`), or copy the topics to a \

@@ -5,7 +5,8 @@ use kube_verdict::pod::items;
 use serde_json::Value;
 
 use crate::platform::environment::secret_value;
-use crate::platform::process::{Process, Program};
+use crate::platform::image::{Image, names, tag, version};
+use crate::platform::process::{Process, Program, Properties};
 
 /// The variable with the id of the first node of a StatefulSet.
 pub const FIRST_ID: &str = "CPGEN_FIRST_ID";
@@ -48,6 +49,37 @@ pub(crate) fn broker_of_file(file: &str) -> Option<i64> {
 /// True for a process that begins with a start script of cpgen.
 pub(crate) fn is_rendered(process: &Process) -> bool {
     process.variables.contains_key(CHECKSUM_VARIABLE)
+}
+
+/// The replicas of the topics that only the enterprise edition has. All releases of cpgen set these for that edition alone.
+pub const ENTERPRISE_TOPICS: [&str; 5] = [
+    "confluent.balancer.topic.replication.factor",
+    "confluent.cluster.link.metadata.topic.replication.factor",
+    "confluent.license.topic.replication.factor",
+    "confluent.metadata.topic.replication.factor",
+    "confluent.security.event.logger.exporter.kafka.topic.replicas",
+];
+
+/// True if cpgen has rendered these properties for a node of the enterprise edition.
+pub(crate) fn is_enterprise(properties: &Properties) -> bool {
+    ENTERPRISE_TOPICS.iter().all(|name| properties.contains_key(*name))
+}
+
+/// Returns version and edition of the image in a workload of cpgen. They are those of the values, unless the tag is a version of
+/// Confluent or the name is that of an edition.
+pub(crate) fn image(workload: &Value, reference: &str, properties: &Properties) -> Option<Image> {
+    let (owner, name) = names(reference);
+    let is_of_confluent = |text: &&str| version(text).is_some_and(|(major, _)| (5..=9).contains(&major));
+    // In a company's own numbering, `5.2` or `7.1` may be any version. Confluent's tags have three numbers.
+    let is_release = |tag: &&str| is_of_confluent(tag) && (name.starts_with("cp-") || tag.matches('.').count() > 1);
+    let declared = workload["metadata"]["labels"]["app.kubernetes.io/version"].as_str().filter(is_of_confluent)?;
+    let release = tag(reference).filter(|tag| is_release(tag) || owner == "confluentinc" && version(tag).is_some());
+    let is_enterprise = match name {
+        "cp-server" => true,
+        "cp-kafka" | "cp-enterprise-kafka" => false,
+        _ => is_enterprise(properties),
+    };
+    Image::of_confluent(version(release.unwrap_or(declared))?, is_enterprise)
 }
 
 /// True for the name of a file with a part of the state that a Job wants.

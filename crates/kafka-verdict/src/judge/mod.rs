@@ -87,6 +87,7 @@ const CHECKS: &[Check] = &[
     jvm::faults,
     limits::messages::faults,
     limits::order::faults,
+    limits::refused::faults,
     limits::sessions::faults,
     network::advertised::faults,
     network::bootstrap::faults,

@@ -15,6 +15,7 @@ mod namespaces;
 mod objects;
 mod part;
 mod place;
+mod renamed;
 mod unread;
 mod untabled;
 mod variables;
@@ -67,7 +68,10 @@ struct Configuration {
 
 /// Returns the mistakes in a platform that only all its objects together show.
 pub fn platform<'o>(objects: impl Iterator<Item = (&'o Id, &'o Value)> + Clone) -> Vec<Fault<'o>> {
-    faults(&Platform::read(objects))
+    let platform = Platform::read(objects.clone());
+    let mut found = faults(&platform);
+    renamed::soften(&mut found, &platform, objects);
+    found
 }
 
 /// Judges all configuration in files, which together describe one platform. Objects without any are not part of the
@@ -194,6 +198,7 @@ fn together(parts: &[Part]) -> (Vec<Vec<Found>>, HashSet<usize>) {
         let judged = platform.processes.iter().chain(platform.connectors.iter().map(|one| &one.process));
         with_process.extend(judged.filter_map(|one| owners.get(&std::ptr::from_ref(one.id))));
         let mut certain = faults(platform);
+        renamed::soften(&mut certain, platform, objects.iter().copied());
         namespaces::keep_certain(&mut certain, objects);
         for fault in compose::without_guesses(platform, certain) {
             let Some(owner) = owners.get(&std::ptr::from_ref(fault.id)) else { continue };

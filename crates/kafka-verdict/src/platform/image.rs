@@ -22,9 +22,15 @@ impl Image {
         }
         let release = version(tag?)?;
         let is_of_confluent = name.starts_with("cp-") && !name.ends_with("next-gen") || name == "confluent-local";
+        if name.starts_with("kafka") && ["apache", "bitnami", "bitnamilegacy"].contains(&owner) {
+            return Image::of_kafka(tag?);
+        }
+        Image::of_confluent(release, name == "cp-server").filter(|_| is_of_confluent)
+    }
+
+    /// Returns an image of a minor version of Confluent Platform.
+    pub fn of_confluent(release: (u32, u32), is_enterprise: bool) -> Option<Image> {
         let kafka = match release {
-            _ if name.starts_with("kafka") && ["apache", "bitnami", "bitnamilegacy"].contains(&owner) => release,
-            _ if !is_of_confluent => return None,
             (major @ 7.., minor) => (major - 4, minor),
             (6, minor) => (2, minor + 6),
             (5, minor) => (2, minor),
@@ -32,7 +38,7 @@ impl Image {
             (3, _) => (0, 11),
             _ => return None,
         };
-        Some(Image { release, kafka, is_enterprise: name == "cp-server" })
+        Some(Image { release, kafka, is_enterprise })
     }
 
     /// The version of Apache Kafka.

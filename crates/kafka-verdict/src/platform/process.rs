@@ -54,7 +54,7 @@ pub enum Vendor {
 }
 
 impl Vendor {
-    fn of(image: &str) -> Vendor {
+    pub(super) fn of(image: &str) -> Vendor {
         match names(image) {
             ("apache", _) => Vendor::Apache,
             (_, name) if name.starts_with("cp-") => Vendor::Confluent,
@@ -157,6 +157,8 @@ pub struct Process<'o> {
     pub program: Program,
     pub image: Option<Image>,
     pub vendor: Vendor,
+    /// True if cpgen's manifests say more about the image than its name does.
+    pub is_renamed: bool,
     /// True if `variables` are all that the container gets, and its image starts with them as usual.
     pub knows_variables: bool,
     /// True if `properties` are all that the program reads, apart from its defaults.
@@ -203,6 +205,7 @@ impl<'o> Process<'o> {
             program,
             image: None,
             vendor: Vendor::Other,
+            is_renamed: false,
             knows_variables: false,
             is_complete: origin == Origin::File && is_whole(program, &properties),
             replicas: 1,
@@ -347,13 +350,18 @@ fn process<'o>(
         let is_own = signs.is_of(image) && (has_any || Vendor::of(image) != Vendor::Other && starts_image(container));
         (is_complete || is_own).then_some((signs, properties))
     })?;
-    let is_known = is_known(image, container, namespace, maps);
+    let by_name = (Vendor::of(image), Image::parse(image));
+    let (vendor, contents) = match variables.contains_key(cpgen::CHECKSUM_VARIABLE) && by_name.0 != Vendor::Apache {
+        true => (Vendor::Confluent, cpgen::image(value, image, &properties).or(by_name.1)),
+        false => by_name,
+    };
+    let is_known = vendor != Vendor::Other && is_known(container, namespace, maps);
     let knows_variables = is_known && (words().next().is_none() || only_sets_variables(&words().collect::<Vec<_>>()));
     let has_pod_file = files.iter().any(|(name, _)| *name == cpgen::POD_FILE);
     let is_complete = knows_variables || is_known && has_pod_file && words().all(|word| !word.contains('='));
     let mut properties = properties;
     properties.extend(cpgen::secrets(spec));
-    if Vendor::of(image) == Vendor::Confluent && signs.program == Program::Kafka && knows_variables {
+    if vendor == Vendor::Confluent && signs.program == Program::Kafka && knows_variables {
         derived(&mut properties);
     }
     let is_complete = is_complete && is_whole(signs.program, &properties);
@@ -384,8 +392,9 @@ fn process<'o>(
         container,
         origin: Origin::Container,
         program: signs.program,
-        image: Image::parse(image),
-        vendor: Vendor::of(image),
+        image: contents,
+        vendor,
+        is_renamed: (vendor, contents) != by_name,
         knows_variables,
         is_complete,
         replicas,
@@ -425,8 +434,8 @@ fn is_whole(program: Program, properties: &Properties) -> bool {
     }
 }
 
-/// True if nothing unknown adds variables: a Secret, a ConfigMap that is elsewhere, or the image itself.
-fn is_known(image: &str, container: &Value, namespace: &str, maps: &ConfigMaps) -> bool {
+/// True if nothing unknown adds variables: a Secret, or a ConfigMap that is elsewhere.
+fn is_known(container: &Value, namespace: &str, maps: &ConfigMaps) -> bool {
     let is_known = |from: &Value| {
         let map = from.pointer("/configMapRef/name").and_then(Value::as_str);
         map.is_some_and(|name| maps.entries(namespace, name).next().is_some())
@@ -435,7 +444,5 @@ fn is_known(image: &str, container: &Value, namespace: &str, maps: &ConfigMaps) 
         let path = mount.get("mountPath").and_then(Value::as_str).unwrap_or_default();
         path.ends_with(".properties") || path == "/mnt/shared/config"
     };
-    Vendor::of(image) != Vendor::Other
-        && items(container, "envFrom").all(is_known)
-        && !items(container, "volumeMounts").any(has_files)
+    items(container, "envFrom").all(is_known) && !items(container, "volumeMounts").any(has_files)
 }

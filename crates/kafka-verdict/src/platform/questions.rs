@@ -5,9 +5,10 @@ use std::ops::Range;
 use kube_verdict::pod::{items, pod_template};
 use serde_json::Value;
 
-use super::image::names;
+use super::image::{Image, names};
 use super::process::{Process, Program, Vendor};
 use super::{OF_POD, STRIMZI, texts};
+use crate::dialect::cpgen;
 
 impl<'o> Process<'o> {
     /// True if a map of labels selects its pods, or one of them.
@@ -89,8 +90,22 @@ impl<'o> Process<'o> {
         self.is_complete || self.id.group == STRIMZI
     }
 
-    /// True for an image without the classes of Confluent's enterprise edition.
+    /// Forgets all about the image that its name does not say.
+    pub fn know_image_by_name(&mut self) {
+        (self.vendor, self.image) = (Vendor::of(self.reference()), Image::parse(self.reference()));
+        self.is_complete &= self.vendor != Vendor::Other;
+        self.is_renamed = false;
+    }
+
+    /// True for a node of Apache Kafka, or of Confluent's community edition.
     pub fn is_community(&self) -> bool {
+        let is_own_node = self.program == Program::Kafka && cpgen::is_rendered(self);
+        let is_enterprise = cpgen::is_enterprise(&self.properties) || names(self.reference()).1 == "cp-server";
+        self.has_community_jars() || is_own_node && !is_enterprise
+    }
+
+    /// True for an image without the classes of Confluent's enterprise edition.
+    pub fn has_community_jars(&self) -> bool {
         self.vendor == Vendor::Apache || names(self.reference()).1 == "cp-kafka"
     }
 

@@ -3,7 +3,7 @@ use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
-use super::{Exceptions, Found, Outcome, Selection, Status, replaced};
+use super::{Exceptions, FolderFaults, Found, Outcome, Selection, Status, replaced};
 use crate::admission::{PodSecurity, Policies, Request, may_be_large, pod_faults, pods_of, size_fault};
 use crate::references::{self, Scope};
 use crate::schema::open::is_definition;
@@ -80,6 +80,11 @@ impl Examiner {
 
     /// Judges every object of a file.
     pub fn examine(&self, source: &Arc<Source>) -> Examined {
+        self.examine_in_folder(source, None)
+    }
+
+    /// Like [`Examiner::examine`]. `of_folder` replaces what the file alone shows about its references.
+    pub fn examine_in_folder(&self, source: &Arc<Source>, of_folder: Option<FolderFaults>) -> Examined {
         let stream = parse_written(source, Reader::Kubectl);
         let mut examined = Examined::default();
         let shown = LazyCell::new(|| without_secrets(source));
@@ -105,8 +110,11 @@ impl Examiner {
         if examined.pod_security.knows(&examined.pods_in) {
             security.to_mut().extend(examined.pod_security.clone());
         }
-        let scope = Scope::Partial;
-        let linked = if self.schemas.rules { references::faults(&objects, scope) } else { Vec::new() };
+        let linked = match of_folder {
+            _ if !self.schemas.rules => Vec::new(),
+            Some(FolderFaults(faults)) => faults,
+            None => references::faults(&objects, Scope::Partial),
+        };
         let mut linked = linked.into_iter().peekable();
         for (index, object) in objects.iter().enumerate() {
             let faults = std::iter::from_fn(|| linked.next_if(|(of, _)| *of == index)).map(|(_, fault)| fault);

@@ -2,11 +2,13 @@
 
 mod examine;
 mod exceptions;
+mod folder;
 mod outcome;
 mod replaced;
 mod selection;
 
 pub use examine::{Examined, Examiner};
 pub use exceptions::{Comments, Exceptions};
+pub use folder::FolderFaults;
 pub use outcome::{Found, Outcome, Status, Verdict};
 pub use selection::Selection;

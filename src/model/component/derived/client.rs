@@ -46,7 +46,7 @@ pub fn add_client_files(
         .component
         .client_prefixes
         .iter()
-        .filter(|_| kafka.security.tls.as_ref().is_some_and(|tls| tls.trust.is_some()))
+        .filter(|_| kafka.security.tls.as_ref().is_some_and(|tls| tls.trusts_pem()))
     {
         let property = format!("{prefix}ssl.truststore.location");
         let own = plan.workload.config_from_secrets.get(&property);

@@ -16,7 +16,7 @@ pub(crate) fn mechanism_of_components(listener: &Listener) -> Option<(Mechanism,
 pub(crate) fn of_nodes(listener: &Listener) -> Security {
     let login = |(mechanism, logins): (Mechanism, Logins)| (mechanism, SecretKey::of(&logins.secret, &logins.brokers));
     Security {
-        tls: listener.tls.as_ref().map(|tls| stores(tls, &tls.ca, &tls.secret)),
+        tls: listener.tls.as_ref().map(|tls| stores(tls, tls.trust_key(), &tls.secret)),
         sasl: listener.mechanisms().into_iter().next().map(login),
         ..Security::default()
     }
@@ -24,7 +24,7 @@ pub(crate) fn of_nodes(listener: &Listener) -> Security {
 
 /// Returns the stores of a listener for one who has the certificate in `identity`.
 pub(crate) fn stores(tls: &ListenerTls, ca: &str, identity: &str) -> Tls {
-    Tls { reloads: tls.reload, ..Tls::new(&tls.secret, ca, identity) }
+    Tls { reloads: tls.reload, password: tls.password.clone(), ..Tls::new(&tls.secret, ca, identity) }
 }
 
 /// Returns the property with the login of a listener.
@@ -40,7 +40,7 @@ pub(crate) fn listener_settings(name: &str, listener: &Listener, is_dialled: boo
         // store, so there the certificate stands in.
         let checks = tls.client_auth != ClientAuth::None || is_dialled;
         let unused = if tls.reload { "tls.crt" } else { "" };
-        let stores = stores(tls, if checks { &tls.ca } else { unused }, &tls.secret);
+        let stores = stores(tls, if checks { tls.trust_key() } else { unused }, &tls.secret);
         stores.properties(&prefix, &mut all.properties);
         all.secrets.extend(stores.secrets(&prefix));
         all.reloads |= stores.is_reloading();

@@ -4,6 +4,7 @@ use kube_verdict::source::Findings;
 
 use super::listener::mechanism_of_components;
 use super::oauth;
+use crate::model::connections::BrokerListener;
 use crate::model::exposure::Reach;
 use crate::model::part::lines::Feature;
 use crate::model::part::listener::Listener;
@@ -97,13 +98,8 @@ impl CheckedListener<'_> {
 
     /// True if it refuses clients without a certificate of the user's own CA.
     fn knows_certificates(&self, listener: &Listener) -> bool {
-        const ASKS: &str = "ssl.client.auth";
         let Some(tls) = &listener.tls else { return false };
-        let config = &self.context.values.kafka.config;
-        let is_required = match config.get(&format!("listener.name.{}.{ASKS}", self.name)) {
-            None if tls.client_auth != ClientAuth::None => listener.needs_certificate(),
-            own => own.or(config.get(ASKS)).is_some_and(|value| value.trim().eq_ignore_ascii_case("required")),
-        };
+        let is_required = BrokerListener::of(&self.context.values.kafka, self.name, listener).needs_certificate();
         // Everybody gets a certificate from the CAs that Java trusts.
         is_required
             && (tls.secret.is_empty()
@@ -185,7 +181,10 @@ impl CheckedListener<'_> {
     fn tls(&self, tls: &ListenerTls, findings: &mut Findings) {
         let version = self.context.version(&self.context.values.kafka.version);
         let checks = tls.client_auth != ClientAuth::None || self.used.is_between_nodes;
-        if tls.reload && (tls.secret.is_empty() || checks && tls.ca.is_empty()) {
+        if tls.password.is_some() && (tls.reload || tls.secret.is_empty()) {
+            let sentence = "nodes read a JKS from `secret`, and only at their start";
+            self.error("no-certificate", &["tls", "password"], sentence, "set `secret`, and `reload: false`", findings);
+        } else if tls.reload && (tls.secret.is_empty() || checks && tls.ca.is_empty()) {
             let sentence = "nodes reload only a certificate that is in `secret` together with its CA";
             self.error(
                 "no-certificate",
@@ -196,7 +195,12 @@ impl CheckedListener<'_> {
             );
         }
         let path = [&self.path[..], &["tls"]].concat();
-        if tls.secret.is_empty() {
+        if let Some(password) = &tls.password {
+            let key: &[(&str, &str)] = if tls.ca.is_empty() { &[] } else { &[("password", tls.trust_key())] };
+            check_reference(self.context, &path, ("secret", &tls.secret), key, findings);
+            let path = [&path[..], &["password"]].concat();
+            check_reference(self.context, &path, ("secret", &password.secret), &[("key", &password.key)], findings);
+        } else if tls.secret.is_empty() {
             if !self.is_said(&["ssl.keystore.location", "ssl.keystore.certificate.chain"]) {
                 let fix = "set `secret` to one with tls.crt, tls.key and ca.crt, as cert-manager writes it";
                 self.error("no-certificate", &["tls"], "brokers have no certificate for this listener", fix, findings);
@@ -207,7 +211,7 @@ impl CheckedListener<'_> {
             check_reference(self.context, &path, ("secret", &tls.secret), ca, findings);
             if !version.has(Feature::Pem) {
                 let sentence = "certificates as PEM are read from Confluent Platform 6.1 on";
-                let fix = "take a newer version, or remove `secret` and name key stores in kafka.config";
+                let fix = "take a newer version, or put a JKS into `secret` and set `password`";
                 self.error("pem-version", &["tls", "secret"], sentence, fix, findings);
             }
         }

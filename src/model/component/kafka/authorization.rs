@@ -3,8 +3,8 @@
 use kube_verdict::source::Findings;
 
 use super::Kafka;
+use crate::model::connections::{BrokerListener, CLIENT_AUTH, listeners};
 use crate::model::part::authorization::Authorization;
-use crate::model::part::tls::ClientAuth;
 use crate::model::resolved::{ANONYMOUS, Context, check_user};
 
 const RULE: &str = "locked-out";
@@ -82,9 +82,8 @@ fn has_only_node_subjects(context: &Context) -> bool {
 
 /// True if brokers know who the clients of a listener are.
 fn knows_clients(own: &Kafka, name: &str) -> bool {
-    let asks = |property: &String| property.ends_with("ssl.client.auth");
-    own.listeners.get(name).is_none_or(|listener| {
-        let has_certificate = |client_auth| client_auth != ClientAuth::None || own.config.keys().any(asks);
-        listener.authentication.is_some() || listener.tls.as_ref().is_some_and(|tls| has_certificate(tls.client_auth))
-    })
+    // `ignored-client-auth` says what is wrong with this property.
+    let is_meant =
+        |one: &BrokerListener| one.settings.tls.is_some() && own.config.keys().any(|name| name.ends_with(CLIENT_AUTH));
+    listeners(own).filter(|one| one.name == name).all(|one| one.knows_clients() || is_meant(&one))
 }

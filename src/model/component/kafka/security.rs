@@ -15,7 +15,7 @@ pub fn of_clients(own: &Kafka) -> Security {
     let login = mechanism_of_components(listener);
     let mut mechanisms = listener.authentication.iter().zip(&login);
     Security {
-        tls: listener.tls.as_ref().map(|tls| stores(tls, &tls.ca, &tls.client_secret)),
+        tls: listener.tls.as_ref().map(|tls| stores(tls, tls.trust_key(), &tls.client_secret)),
         is_per_component: mechanisms.any(|(all, (mechanism, _))| all.is_per_component(*mechanism)),
         sasl: login.map(|(mechanism, logins)| (mechanism, SecretKey::of(&logins.secret, &logins.clients))),
         custom: None,
@@ -45,7 +45,7 @@ pub fn of_tools(own: &Kafka) -> Option<Properties> {
         .set("config.providers.dir.class", "org.apache.kafka.common.config.provider.DirectoryConfigProvider")
         // They begin at `localhost`.
         .set("ssl.endpoint.identification.algorithm", "");
-    let stores = Tls::new(&tls.secret, &tls.ca, &tls.secret);
+    let stores = Tls { reloads: false, ..stores(tls, tls.trust_key(), &tls.secret) };
     stores.properties("", &mut all);
     for (property, at) in stores.secrets("") {
         let (folder, file) =

@@ -139,6 +139,21 @@ impl Acl {
     }
 }
 
+/// `Read, Write on topicPrefix shop-`
+impl std::fmt::Display for Acl {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let operations = Vec::from_iter(self.operations.iter().map(|operation| format!("{operation:?}"))).join(", ");
+        write!(out, "{}{operations}", if self.kind == Permission::Deny { "deny " } else { "" })?;
+        for resource in self.resources() {
+            match resource.kind {
+                "cluster" => write!(out, " on the cluster")?,
+                _ => write!(out, " on {} {}", resource.field, resource.name)?,
+            }
+        }
+        if self.host == ALL { Ok(()) } else { write!(out, " from {}", self.host) }
+    }
+}
+
 /// Returns the operations that a type of resource has (`AclEntry.supportedOperations`).
 fn supported(kind: &str) -> &'static [Operation] {
     use Operation::*;

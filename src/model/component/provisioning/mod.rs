@@ -40,6 +40,7 @@ pub use schemas::Schema;
 pub use teams::Team;
 pub use topics::Topic;
 pub use users::User;
+pub(crate) use users::component_acls;
 pub use watcher::Watcher;
 pub(crate) use watcher::{ROLE as WATCHER, STATE_TOPICS};
 

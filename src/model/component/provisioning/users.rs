@@ -8,14 +8,14 @@ use super::acls::{self, ALL, Acl};
 use super::quotas::{Quotas, check_default_name};
 use super::topics::Presence;
 use super::{Scope, own_quotas};
+use crate::model::component::derived::listener::stores;
+use crate::model::connections::{BrokerListener, CLIENT_AUTH, Login, listeners};
 use crate::model::part::binding::Binding;
-use crate::model::part::listener::Listener;
 use crate::model::part::sasl::Mechanism;
 use crate::model::part::secret::SecretKey;
-use crate::model::part::tls::ClientAuth;
 use crate::model::resolved::{
-    ANONYMOUS, Context, Identity, NODE, Properties, SecretFiles, Tls, check_reference, check_user, has_authorizer,
-    is_subject, node_rule, principal,
+    ANONYMOUS, Context, Identity, KEY_STORE, NODE, Properties, SecretFiles, check_reference, check_user,
+    has_authorizer, is_subject, node_rule, principal,
 };
 use crate::model::security::component_user;
 
@@ -41,6 +41,11 @@ pub struct User {
 impl User {
     pub(crate) fn is_absent(&self) -> bool {
         self.state == Presence::Absent
+    }
+
+    /// Returns the mechanism of its password.
+    pub(crate) fn mechanism(&self) -> Option<Mechanism> {
+        self.scram().map(|(mechanism, _)| mechanism)
     }
 
     /// Returns its mechanism, and where its password is.
@@ -86,7 +91,7 @@ pub fn check(context: &Context, scope: &Scope, findings: &mut Findings) {
         check_managed(context, &path, user, findings);
         check_default_name(context, &path, name, findings);
         match &user.authentication {
-            Some(login) => check_login(context, &path, login, findings),
+            Some(login) => check_login(context, &path, name, login, findings),
             None => check_identity(context, &path, name, findings),
         }
         let acls = user.acls.as_deref().unwrap_or_default();
@@ -135,7 +140,7 @@ fn check_managed(context: &Context, path: &[&str], user: &User, findings: &mut F
 
 const NO_LISTENER: &str = "no-listener";
 
-fn check_login(context: &Context, path: &[&str], login: &UserAuthentication, findings: &mut Findings) {
+fn check_login(context: &Context, path: &[&str], name: &str, login: &UserAuthentication, findings: &mut Findings) {
     let path = [path, &["authentication"]].concat();
     let mechanisms = login.mechanisms();
     let [(mechanism, at)] = mechanisms[..] else {
@@ -145,45 +150,38 @@ fn check_login(context: &Context, path: &[&str], login: &UserAuthentication, fin
     };
     let path = [&path[..], &[mechanism.key()]].concat();
     check_reference(context, &path, ("secret", &at.secret), &[("key", &at.key)], findings);
+    let sentence = format!("this user cannot authenticate, because no listener takes {}", mechanism.name());
+    let fix = format!("add `authentication: {{ {}: {{}} }}` to one of kafka.listeners", mechanism.key());
+    check_admitted(context, &path, (name, Some(mechanism)), (sentence, &fix), findings);
+}
+
+/// Reports a user whom no listener takes. It is a warning if the listener between brokers does.
+fn check_admitted(
+    context: &Context,
+    path: &[&str],
+    (name, scram): (&str, Option<Mechanism>),
+    (sentence, fix): (String, &str),
+    findings: &mut Findings,
+) {
     let own = &context.values.kafka;
-    if own.enabled && !own.listeners.values().any(|listener| listener.takes(mechanism)) {
-        let sentence = format!("this user cannot authenticate, because no listener takes {}", mechanism.name());
-        let fix = format!("add `authentication: {{ {}: {{}} }}` to one of kafka.listeners", mechanism.key());
-        context.error(findings, NO_LISTENER, &path, sentence, fix);
+    let is_super_user = own.authorization.iter().flat_map(|own| &own.super_users).any(|user| user == name);
+    match listeners(own).filter(|one| one.login(name, scram).is_some()).max_by_key(|one| one.is_for_applications) {
+        None if own.enabled => context.error(findings, NO_LISTENER, path, sentence, fix),
+        Some(listener) if !listener.is_for_applications && !is_super_user => {
+            let sentence = format!("{sentence}, except `{}`, which is for brokers", listener.name);
+            context.warning(findings, NO_LISTENER, path, sentence, fix);
+        }
+        _ => {}
     }
 }
 
 /// Reports a user without a password in Kafka whom brokers could not recognize by anything else.
 fn check_identity(context: &Context, path: &[&str], name: &str, findings: &mut Findings) {
     let own = &context.values.kafka;
-    let is_said = |property: &String| property.contains("principal.") || property.ends_with("ssl.client.auth");
-    if !own.enabled || [ALL, ANONYMOUS].contains(&name) || own.config.keys().any(is_said) {
+    if !own.enabled || [ALL, ANONYMOUS].contains(&name) {
         return;
     }
-    let has_certificate = is_subject(name);
-    let knows = |listener: &Listener| match listener.authentication {
-        Some(_) => !has_certificate,
-        None => name.contains('=') && listener.tls.as_ref().is_some_and(|tls| tls.client_auth != ClientAuth::None),
-    };
-    let is_for_applications =
-        |(name, _): &(&String, &Listener)| **name != own.inter_broker_listener || **name == own.client_listener;
-    let listeners = || own.listeners.iter().filter(is_for_applications).map(|(_, listener)| listener);
-    let is_mtls = |listener: &Listener| listener.authentication.is_none() && listener.needs_certificate();
-    let has_other_users = |listener: &Listener| listener.takes(Mechanism::Plain) || listener.oauth().is_some();
-    let is_known = own.listeners.values().any(knows);
-    if !name.contains('=') && listeners().any(is_mtls) && !listeners().any(has_other_users) {
-        let sentence = format!("`{}` has no password here, and is no subject of a certificate", excerpt(name));
-        let fix = format!("for mTLS, write `CN={}`", excerpt(name));
-        // Somebody else may have stored a SCRAM password.
-        return match is_known {
-            true => context.warning(findings, NO_LISTENER, path, sentence, fix + "; for SCRAM, add `authentication`"),
-            false => context.error(findings, NO_LISTENER, path, sentence, fix),
-        };
-    }
-    if is_known {
-        return;
-    }
-    let (sentence, fix) = if has_certificate {
+    let (sentence, fix) = if is_subject(name) {
         ("no listener asks for certificates", "add `tls` with `clientAuth: required` to one of kafka.listeners")
     } else {
         (
@@ -192,7 +190,30 @@ fn check_identity(context: &Context, path: &[&str], name: &str, findings: &mut F
         )
     };
     let sentence = format!("`{}` cannot authenticate, because {sentence}", excerpt(name));
-    context.error(findings, NO_LISTENER, path, sentence, fix);
+    let is_known = listeners(own).any(|one| one.login(name, None).is_some());
+    // Such properties may give a client any name.
+    let is_said = own.config.keys().any(|property| property.contains("principal.") || property.ends_with(CLIENT_AUTH));
+    let mut for_applications = listeners(own).filter(|one| one.is_for_applications);
+    let is_mtls = |one: BrokerListener| one.settings.authentication.is_none() && one.needs_certificate();
+    let takes_name = |one: BrokerListener| {
+        matches!(
+            one.login(name, None),
+            Some(Login::Certificate | Login::Token | Login::OtherPassword(Mechanism::Plain))
+        )
+    };
+    if !name.contains('=') && for_applications.clone().any(is_mtls) && !for_applications.any(takes_name) {
+        let sentence = format!("`{}` has no password here, and is no subject of a certificate", excerpt(name));
+        let fix = format!("for mTLS, write `CN={}`", excerpt(name));
+        // Somebody else may have stored a SCRAM password.
+        match is_known || is_said {
+            true => context.warning(findings, NO_LISTENER, path, sentence, fix + "; for SCRAM, add `authentication`"),
+            false => context.error(findings, NO_LISTENER, path, sentence, fix),
+        }
+    } else if is_said && !is_known {
+        context.warning(findings, NO_LISTENER, path, sentence, fix);
+    } else {
+        check_admitted(context, path, (name, None), (sentence, fix), findings);
+    }
 }
 
 /// Returns the users of the platform's own components, if they need permissions that only the Job can give them.
@@ -242,7 +263,8 @@ pub fn wanted(context: &Context, scope: &Scope, secrets: &mut SecretFiles) -> Ma
     let kafka = &context.values.kafka;
     for identity in components(context) {
         let (name, source) = unnamed(context, identity, &kafka.client_listener, secrets);
-        all.insert(name, json!({ "principalFrom": source, "acls": rights() }));
+        let acls = Vec::from_iter(component_acls().iter().filter_map(Acl::wanted));
+        all.insert(name, json!({ "principalFrom": source, "acls": acls }));
     }
     if let Some(quotas) = context.values.provisioning.platform_quotas.as_ref().filter(|_| scope.team.is_none()) {
         let of_servers =
@@ -266,6 +288,10 @@ fn unnamed(context: &Context, identity: &Identity, listener: &str, secrets: &mut
     let mut source = json!({ file: secrets.add(at) });
     if let (Identity::Certificate(_), Some(rules)) = (identity, mapping_rules(context, listener)) {
         source["mappingRules"] = rules.into();
+    }
+    let tls = context.values.kafka.listeners.get(listener).and_then(|listener| listener.tls.as_ref());
+    if let Some(password) = tls.and_then(|tls| tls.password.as_ref()).filter(|_| at.key == KEY_STORE) {
+        source["storePasswordFile"] = secrets.add(password).into();
     }
     (format!("in Secret {}, key {}", at.secret, at.key), source)
 }
@@ -298,17 +324,16 @@ fn one(name: &str, user: &User, secrets: &mut SecretFiles) -> Value {
 }
 
 /// Returns the permissions of the platform's own components. Connectors and queries may use any topic.
-fn rights() -> Vec<Value> {
+pub(crate) fn component_acls() -> [Acl; 4] {
     use acls::Operation::{All, Create, Describe, DescribeConfigs, IdempotentWrite};
     let name = || Some(ALL.to_string());
     let all = || Acl { operations: vec![All], ..Acl::default() };
-    let acls = [
+    [
         Acl { topic: name(), ..all() },
         Acl { group: name(), ..all() },
         Acl { transactional_id: name(), ..all() },
         Acl { cluster: true, operations: vec![Create, Describe, DescribeConfigs, IdempotentWrite], ..Acl::default() },
-    ];
-    acls.iter().filter_map(Acl::wanted).collect()
+    ]
 }
 
 /// Returns the properties of a client of each listener where users with SCRAM log in, by mechanism. The program tries
@@ -328,8 +353,12 @@ pub fn login_clients(context: &Context, scope: &Scope, secrets: &mut SecretFiles
         let bootstrap: Vec<String> = brokers.bootstrap.split(',').filter_map(address).collect();
         let mut properties = Properties::default();
         properties.set("bootstrap.servers", bootstrap.join(",")).set("security.protocol", listener.protocol());
-        if let Some(ca) = listener.tls.as_ref().and_then(|tls| Tls::new(&tls.secret, &tls.ca, "").trust) {
-            properties.set("ssl.truststore.type", "PEM").set("ssl.truststore.location", secrets.add(&ca));
+        if let Some(stores) = listener.tls.as_ref().map(|tls| stores(tls, tls.trust_key(), "")) {
+            stores.properties("", &mut properties);
+            // The start script reads the password from its file.
+            for (property, at) in stores.secrets("") {
+                properties.set(&property.replace(".password", ".password.file"), secrets.add(&at));
+            }
         }
         Some((mechanism.name(), properties))
     };

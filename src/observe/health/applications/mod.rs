@@ -56,7 +56,7 @@ pub fn judge(observation: &Observation, findings: &mut Findings) -> Option<Traff
             // A silent broker is unknown already.
             Some(Fact::Unknown(reason)) if !reason.is_ruled_out() => {}
             Some(Fact::Unknown(reason)) => findings.miss(CHECK, reason),
-            _ if has_agent_jar(observation, broker) => {
+            _ if has_twin_with_agent(observation, broker) => {
                 findings.miss(CHECK, &Reason::Failed(format!("the agent in {} reports nothing", pod::name(broker))));
             }
             _ => findings.skip(CHECK, NO_AGENT),
@@ -84,7 +84,7 @@ pub fn judge(observation: &Observation, findings: &mut Findings) -> Option<Traff
 }
 
 /// True if another broker of the same revision has the agent.
-fn has_agent_jar(observation: &Observation, broker: &Value) -> bool {
+fn has_twin_with_agent(observation: &Observation, broker: &Value) -> bool {
     let is_twin =
         |other: &&Value| pod::stem(other) == pod::stem(broker) && pod::revision(other) == pod::revision(broker);
     observation.brokers().filter(is_twin).any(|other| observation.rate(other, "Seconds").is_some())

@@ -99,7 +99,7 @@ fn interceptor<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
 /// Only Confluent's enterprise edition has its reporters.
 fn reporter<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     const REPORTERS: &str = "metric.reporters";
-    let is_community = process.is_community() && !process.has_own_classes();
+    let is_community = process.has_community_jars() && !process.has_own_classes();
     let class = process.list(REPORTERS).find(|class| is_community && class.starts_with("io.confluent."))?;
     let sentence = format!("this image has no class {}", quoted(class));
     Some(process.stops(MISSING, REPORTERS, sentence, or_enterprise(process)))
@@ -113,7 +113,7 @@ fn or_enterprise(process: &Process) -> String {
 /// Only Confluent's enterprise edition has its authorizer.
 fn enterprise_authorizer<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     const CLASS: &str = "authorizer.class.name";
-    let is_community = process.is_community() && !process.has_own_classes();
+    let is_community = process.has_community_jars() && !process.has_own_classes();
     let class = process.get(CLASS).filter(|class| is_community && class.starts_with("io.confluent."))?;
     let fix = or_enterprise(process);
     Some(process.harms(MISSING, CLASS, format!("this image has no class {}", quoted(class)), fix))
@@ -152,7 +152,7 @@ fn foreign<'o>(process: &Process<'o>) -> Vec<Fault<'o>> {
         let is_class =
             class.matches('.').count() > 1 && class.chars().all(|c| c.is_ascii_alphanumeric() || "._".contains(c));
         let is_enterprise = class.starts_with("io.confluent.") && process.program == Program::Kafka;
-        is_class && (!OWN.iter().any(|own| class.starts_with(own)) || is_enterprise && process.is_community())
+        is_class && (!OWN.iter().any(|own| class.starts_with(own)) || is_enterprise && process.has_community_jars())
     };
     let fault = |name: &String| {
         // A JAAS line begins with its class, and has commas only in its options.

@@ -2,4 +2,5 @@
 
 pub mod messages;
 pub mod order;
+pub mod refused;
 pub mod sessions;

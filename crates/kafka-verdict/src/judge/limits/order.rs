@@ -3,35 +3,28 @@
 use crate::judge::{Fault, found};
 use crate::platform::Platform;
 use crate::platform::process::{Process, Program};
+use crate::property::{self, Server, Version};
 
-/// Two properties. The first must not be greater than the second.
-struct Order {
-    smaller: &'static str,
-    /// The value if the property is not set.
-    default: i64,
-    greater: &'static str,
-    greater_default: i64,
-}
-
-/// `KafkaConfig` checks these in all versions.
-const ORDERS: [Order; 12] = [
-    order("socket.request.max.bytes", 104_857_600, "queued.max.request.bytes", i64::MAX),
-    order("replica.fetch.wait.max.ms", 500, "replica.socket.timeout.ms", 30_000),
-    order("replica.fetch.wait.max.ms", 500, "replica.lag.time.max.ms", 30_000),
-    order("group.consumer.min.session.timeout.ms", 45_000, "group.consumer.session.timeout.ms", 45_000),
-    order("group.consumer.session.timeout.ms", 45_000, "group.consumer.max.session.timeout.ms", 60_000),
-    order("group.consumer.min.heartbeat.interval.ms", 5_000, "group.consumer.heartbeat.interval.ms", 5_000),
-    order("group.consumer.heartbeat.interval.ms", 5_000, "group.consumer.max.heartbeat.interval.ms", 15_000),
-    order("group.consumer.heartbeat.interval.ms", 5_000, "group.consumer.session.timeout.ms", 45_000),
-    order("group.share.min.session.timeout.ms", 45_000, "group.share.session.timeout.ms", 45_000),
-    order("group.share.session.timeout.ms", 45_000, "group.share.max.session.timeout.ms", 60_000),
-    order("group.share.min.heartbeat.interval.ms", 5_000, "group.share.heartbeat.interval.ms", 5_000),
-    order("group.share.heartbeat.interval.ms", 5_000, "group.share.max.heartbeat.interval.ms", 15_000),
+/// In each pair, the first must not be greater than the second. With `true`, it must be smaller.
+const ORDERS: [(&str, &str, bool); 10] = [
+    ("socket.request.max.bytes", "queued.max.request.bytes", false),
+    ("replica.fetch.wait.max.ms", "replica.socket.timeout.ms", false),
+    ("replica.fetch.wait.max.ms", "replica.lag.time.max.ms", false),
+    ("connection.failed.authentication.delay.ms", "connections.max.idle.ms", true),
+    ("offsets.commit.required.acks", "offsets.topic.replication.factor", false),
+    ("group.consumer.heartbeat.interval.ms", "group.consumer.session.timeout.ms", true),
+    ("group.share.heartbeat.interval.ms", "group.share.session.timeout.ms", true),
+    ("group.streams.heartbeat.interval.ms", "group.streams.session.timeout.ms", true),
+    ("group.share.max.size", "group.share.max.share.sessions", false),
+    ("group.streams.num.standby.replicas", "group.streams.max.standby.replicas", false),
 ];
+
+/// Properties that set no limit up to this number.
+const UNLIMITED: [(&str, i64); 2] = [("queued.max.request.bytes", 0), ("connections.max.idle.ms", -1)];
 
 pub fn faults<'o>(process: &Process<'o>, _: &Platform<'o>) -> Vec<Fault<'o>> {
     let prefixes: &[&str] = match process.program {
-        Program::Kafka => return found([ORDERS.iter().find_map(|order| in_order(process, order))]),
+        Program::Kafka => return found([of_node(process)]),
         Program::Client => &[""],
         Program::Connect => &["", "producer.", "consumer."],
         Program::Ksql => &["ksql.streams.", "ksql.streams.producer.", "ksql.streams.consumer."],
@@ -41,20 +34,37 @@ pub fn faults<'o>(process: &Process<'o>, _: &Platform<'o>) -> Vec<Fault<'o>> {
     found([client(process, prefixes)])
 }
 
-const fn order(smaller: &'static str, default: i64, greater: &'static str, greater_default: i64) -> Order {
-    Order { smaller, default, greater, greater_default }
+fn of_node<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
+    // `group.TYPE.SETTING` lies between `group.TYPE.min.SETTING` and `group.TYPE.max.SETTING`.
+    let in_range = |name: &String| {
+        let (kind, rest) = name.strip_prefix("group.")?.split_once('.')?;
+        let setting = rest.strip_prefix("min.").or(rest.strip_prefix("max.")).unwrap_or(rest);
+        let [least, own, most] = ["min.", "", "max."].map(|limit| format!("group.{kind}.{limit}{setting}"));
+        in_order(process, (&least, &own, false)).or_else(|| in_order(process, (&own, &most, false)))
+    };
+    process
+        .properties
+        .keys()
+        .find_map(in_range)
+        .or_else(|| ORDERS.into_iter().find_map(|order| in_order(process, order)))
 }
 
-fn in_order<'o>(process: &Process<'o>, order: &Order) -> Option<Fault<'o>> {
-    let set = (process.number(order.smaller), process.number(order.greater));
-    // An unlimited queue is -1.
-    let (smaller, greater) =
-        (set.0.unwrap_or(order.default), set.1.filter(|n| *n >= 0).unwrap_or(order.greater_default));
-    (set != (None, None) && smaller > greater).then(|| {
-        let (smaller_name, greater_name) = (order.smaller, order.greater);
-        let property = if set.1.is_some() { greater_name } else { smaller_name };
+fn in_order<'o>(
+    process: &Process<'o>,
+    (smaller_name, greater_name, is_strict): (&str, &str, bool),
+) -> Option<Fault<'o>> {
+    let property = [greater_name, smaller_name].into_iter().find(|name| process.get(name).is_some())?;
+    // A version ignores the properties that it does not have.
+    let number = |name: &str| -> Option<i64> {
+        let known = property::find(Server::Broker, process.version().unwrap_or(Version::NEWEST), name)?;
+        process.get(name).or(known.default)?.parse().ok()
+    };
+    let (smaller, greater) = (number(smaller_name)?, number(greater_name)?);
+    let is_unlimited = UNLIMITED.iter().any(|(name, most)| *name == greater_name && greater <= *most);
+    (!is_unlimited && (smaller > greater || is_strict && smaller == greater)).then(|| {
+        let relation = if is_strict { "above" } else { "at least" };
         let sentence =
-            format!("`{greater_name}` is {greater}, and must be at least `{smaller_name}`, which is {smaller}");
+            format!("`{greater_name}` is {greater}, and must be {relation} `{smaller_name}`, which is {smaller}");
         process.stops("number-order", property, sentence, format!("raise `{greater_name}`, or lower `{smaller_name}`"))
     })
 }

@@ -1,5 +1,5 @@
-//! Properties with a grammar of their own, which a node parses at its start. The forms follow `SslPrincipalMapper`,
-//! `KerberosShortNamer` and `SocketServer`.
+//! Properties with a grammar of their own, which a node parses at its start. The forms follow `SslPrincipalMapper` and
+//! `KerberosShortNamer`.
 
 use crate::change::words::quoted;
 use crate::judge::Fault;
@@ -10,10 +10,9 @@ use crate::platform::process::{Process, Program};
 /// The end of a property's name, the test of its value, and the right form.
 type Grammar = (&'static str, fn(&str) -> bool, &'static str);
 
-const GRAMMARS: [Grammar; 3] = [
+const GRAMMARS: [Grammar; 2] = [
     ("ssl.principal.mapping.rules", are_subject_rules, "`RULE:PATTERN/REPLACEMENT/,DEFAULT`"),
     ("sasl.kerberos.principal.to.local.rules", are_kerberos_rules, "`RULE:[1:$1@$0](PATTERN)s/FROM/TO/,DEFAULT`"),
-    ("max.connections.per.ip.overrides", are_limits, "`HOST:NUMBER`, with commas between several"),
 ];
 
 pub fn faults<'o>(process: &Process<'o>, _: &Platform<'o>) -> Vec<Fault<'o>> {
@@ -73,9 +72,4 @@ fn are_kerberos_rules(text: &str) -> bool {
         Some(rest.strip_prefix('/').unwrap_or(rest))
     }
     text.split(',').map(str::trim).all(|rule| rule == "DEFAULT" || matches!(end_of_rule(rule), Some("" | "L" | "U")))
-}
-
-fn are_limits(text: &str) -> bool {
-    let is_limit = |one: &str| one.rsplit_once(':').is_some_and(|(_, number)| number.trim().parse::<i32>().is_ok());
-    text.trim_end_matches(',').split(',').all(is_limit)
 }

@@ -28,13 +28,10 @@ pub fn faults<'o>(process: &Process<'o>, platform: &Platform<'o>) -> Vec<Fault<'
 
 fn cleaner<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     const ENABLE: &str = "log.cleaner.enable";
-    const THREADS: &str = "log.cleaner.threads";
     const POLICY: &str = "log.cleanup.policy";
-    if let Some(name) =
-        process.is_off(ENABLE).then_some(ENABLE).or((process.number(THREADS) == Some(0)).then_some(THREADS))
-    {
+    if process.is_off(ENABLE) {
         let sentence = "nothing compacts `__consumer_offsets` and other topics, which grow until the disk is full";
-        return Some(process.harms(CLEANUP, name, sentence, "remove it"));
+        return Some(process.harms(CLEANUP, ENABLE, sentence, "remove it"));
     }
     let limit = kept(process).or_else(|| Some(("log.retention.bytes", process.number("log.retention.bytes")?)));
     let (name, _) = limit.filter(|(_, limit)| *limit > 0 && process.get(POLICY) == Some("compact"))?;
@@ -96,11 +93,14 @@ pub fn policy(topic: &Topic) -> Option<Wrong> {
 
 fn cleaner_buffer<'o>(process: &Process<'o>) -> Option<Fault<'o>> {
     const BUFFER: &str = "log.cleaner.dedupe.buffer.size";
-    let size = process.number(BUFFER)?;
-    let threads = process.number("log.cleaner.threads").unwrap_or(1).max(1);
+    const THREADS: &str = "log.cleaner.threads";
+    let property = [BUFFER, THREADS].into_iter().find(|name| process.get(name).is_some())?;
+    let size = process.number_or_default(BUFFER)?;
+    let threads = process.number(THREADS).unwrap_or(1).max(1);
     (size / threads <= 1 << 20).then(|| {
         let sentence = format!("`{BUFFER}` is {size}, and each thread of the log cleaner needs more than 1 MiB");
-        process.stops("cleaner-buffer", BUFFER, sentence, "remove it: the default is 128 MiB")
+        let fix = if property == BUFFER { "remove it: the default is 128 MiB" } else { "take fewer threads" };
+        process.stops("cleaner-buffer", property, sentence, fix)
     })
 }
 

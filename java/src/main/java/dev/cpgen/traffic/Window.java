@@ -35,9 +35,11 @@ final class Window implements WindowMBean {
     }
 
     @Override
-    public double getValue() {
+    public synchronized double getValue() {
         double[] values = sorted();
-        return isCount || values.length == 0 ? Arrays.stream(values).sum() : values[(values.length - 1) / 2];
+        if (isCount || values.length == 0) return Arrays.stream(values).sum();
+        // The age is that of the last sample, so a delay that is over must not show beside it.
+        return Math.min(values[(values.length - 1) / 2], samples.get(last));
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.cpgen.traffic;
 
 /** The last minute of one series. It exists only while that minute has a sample. */
 public interface WindowMBean {
-    /** The sum of a count, or the median of a time. */
+    /** The sum of a count, or the median of a time, but at most its last sample. */
     double getValue();
 
     /** The number of samples in which something has happened. */

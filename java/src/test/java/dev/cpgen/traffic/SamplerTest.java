@@ -83,6 +83,17 @@ class SamplerTest {
     }
 
     @Test
+    void aQuickWriteEndsSlowOnes() throws JMException {
+        Meter writes = meter("kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce");
+        for (double millis : new double[] {900, 900, 900, 4}) {
+            writes.count += 8;
+            writes.sum += 8 * millis;
+            pass(1);
+            assertEquals(millis, (double) read("WriteTime", "Value"), 0.01);
+        }
+    }
+
+    @Test
     void oneStallDoesNotMakeWritesSlow() throws JMException {
         Meter writes = meter("kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce");
         for (double millis : new double[] {4, 9000, 4}) {

@@ -4,12 +4,15 @@ import dev.cpgen.common.Refusal;
 import dev.cpgen.provision.state.SecretFile;
 import dev.cpgen.provision.state.User;
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
 import java.util.Map;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.SaslConfigs;
@@ -22,10 +25,11 @@ final class Principals {
     private Principals() {}
 
     static String of(User.Identity identity) {
-        String text = SecretFile.read(identity.file());
         try {
             return "User:"
-                    + (identity.jaasFile == null ? subject(text, identity.mappingRules) : option(text, "username"));
+                    + (identity.jaasFile == null
+                            ? subject(identity)
+                            : option(SecretFile.read(identity.jaasFile), "username"));
         } catch (GeneralSecurityException | IOException | IllegalArgumentException | KafkaException error) {
             // The message of the JAAS parser may quote the password.
             String what = identity.jaasFile == null
@@ -58,11 +62,27 @@ final class Principals {
         return value.toString();
     }
 
-    private static String subject(String pem, String rules) throws GeneralSecurityException, IOException {
-        InputStream text = new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
-        X509Certificate certificate =
-                (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(text);
-        return SslPrincipalMapper.fromRules(rules)
+    private static String subject(User.Identity identity) throws GeneralSecurityException, IOException {
+        X509Certificate certificate = (X509Certificate) certificate(identity);
+        return SslPrincipalMapper.fromRules(identity.mappingRules)
                 .getName(certificate.getSubjectX500Principal().getName());
+    }
+
+    private static Certificate certificate(User.Identity identity) throws GeneralSecurityException, IOException {
+        if (identity.storePasswordFile == null) {
+            byte[] pem = SecretFile.read(identity.certificateFile).getBytes(StandardCharsets.US_ASCII);
+            return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem));
+        }
+        char[] password = SecretFile.read(identity.storePasswordFile).toCharArray();
+        KeyStore store = KeyStore.getInstance(new File(identity.certificateFile), password);
+        Certificate found = null;
+        for (String alias : Collections.list(store.aliases())) {
+            if (!store.isKeyEntry(alias)) continue;
+            // The ACLs must not go to a subject that the component does not show.
+            if (found != null) throw new Refusal(identity.file() + " has several keys. Keep one in the Secret.");
+            found = store.getCertificate(alias);
+        }
+        if (found == null) throw new GeneralSecurityException("the store has no key");
+        return found;
     }
 }

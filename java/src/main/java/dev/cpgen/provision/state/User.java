@@ -24,6 +24,8 @@ public final class User extends Spec {
     public static final class Identity {
         public String jaasFile;
         public String certificateFile;
+        /** If it is set, `certificateFile` is a Java key store with this password. */
+        public String storePasswordFile;
         /** The brokers' `ssl.principal.mapping.rules`. */
         public String mappingRules = "DEFAULT";
 
