@@ -116,6 +116,7 @@ struct Judged {
     reader: Option<Reader>,
     /// True if it may have a Service, or an object that names one.
     mentions_service: bool,
+    bytes: usize,
 }
 
 fn judged(examiner: &Examiner, file: &File, kustomizations: &Kustomizations) -> std::io::Result<Judged> {
@@ -135,8 +136,11 @@ fn judged_in_folder(
     keep_only_lines(&mut examined, &source);
     let mentions_service =
         !examined.defines && ["Service", "service", "Route"].iter().any(|word| source.text.contains(word));
-    Ok(Judged { examined, reader, mentions_service })
+    Ok(Judged { examined, reader, mentions_service, bytes: source.text.len() })
 }
+
+/// The linked files of a folder are in memory together. Beyond this size, each is judged alone.
+const MOST_LINKED_BYTES: usize = 4 << 20;
 
 /// Returns the files whose references the other files of their folder decide, each by its index.
 fn folder_faults(all: &[(&File, std::io::Result<Judged>)]) -> Vec<(usize, FolderFaults)> {
@@ -150,7 +154,10 @@ fn folder_faults(all: &[(&File, std::io::Result<Judged>)]) -> Vec<(usize, Folder
             indexes.iter().filter_map(|index| Some((*index, all[*index].0.read().ok()?))).unzip();
         FolderFaults::of(&sources).into_iter().map(move |(position, faults)| (indexes[position], faults))
     };
-    let folders = Vec::from_iter(folders.into_values().filter(|indexes| indexes.len() > 1));
+    let bytes = |indexes: &[usize]| indexes.iter().flat_map(|index| &all[*index].1).map(|one| one.bytes).sum::<usize>();
+    let folders = Vec::from_iter(
+        folders.into_values().filter(|indexes| indexes.len() > 1 && bytes(indexes) <= MOST_LINKED_BYTES),
+    );
     // One file starts no threads.
     if folders.is_empty() { Vec::new() } else { folders.par_iter().flat_map_iter(of_folder).collect() }
 }
