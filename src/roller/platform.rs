@@ -185,6 +185,10 @@ impl Partition {
 }
 
 impl Node {
+    pub(crate) fn may_recover_logs(&self) -> bool {
+        self.recovers_logs || self.unknown_recovery.is_some()
+    }
+
     /// False for Connect and the other clients of Kafka.
     pub fn has_role(&self) -> bool {
         self.is_broker || self.quorum.is_some()

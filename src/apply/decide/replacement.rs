@@ -140,8 +140,9 @@ pub fn decide(named: &NamedDisks, standing: &Standing, inputs: Inputs) -> Result
     // The step releases a pod that an earlier run has stopped, whatever it finds.
     if !(is_parked(pod) && pod::is_stopping(pod)) {
         let platform = roll::platform(observation);
-        // Only the step is sure to start the tool that lists the ISRs.
+        // Only the step is sure to start the tool that lists the ISRs, and to read the log of a broker that starts.
         let node = platform.find(name).filter(|_| !matches!(platform.partitions, Partitions::Unknown(_)));
+        let node = node.filter(|node| !platform.nodes[*node].may_recover_logs());
         if let Some(obstacle) = node.and_then(|node| Replacement::of(node, &platform).obstacle_before_stop(&platform)) {
             return Err(refusal(name, &obstacle));
         }

@@ -94,7 +94,9 @@ impl Executor<'_, '_, '_> {
                 };
             }
             if let Some(obstacle) = replacement.obstacle_before_stop(&sight.platform) {
-                return Err(refusal(name, &obstacle));
+                // A broker with a corrupt file begins a recovery before each crash.
+                let may_pass = sight.platform.nodes[node].may_recover_logs();
+                return if may_pass { Ok(Some(obstacle)) } else { Err(refusal(name, &obstacle)) };
             }
             if still_there(session, &swap.claims)?.len() < swap.claims.len() {
                 return Err(changed(&format!("a PVC of {name}"), session.options));
