@@ -54,7 +54,7 @@ func (c component) owns(name string) bool {
 	case "ksql":
 		return strings.HasPrefix(name, "ksql.") && !strings.Contains(name, "confluent.")
 	default:
-		return !strings.Contains(name, "confluent.")
+		return !strings.Contains(name, "confluent.") && !strings.HasPrefix(name, "kafka.rest.")
 	}
 }
 
