@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use kube_verdict::pod::items;
 use serde_json::Value;
-use time::{Date, Month};
+use time::OffsetDateTime;
+use time::format_description::well_known::Rfc3339;
 
 use crate::manifest::json::text;
 use crate::observe::live::{Phase, Pod, Workload};
@@ -153,13 +154,7 @@ pub fn node_id(pod: &Value) -> Option<u64> {
 
 /// Reads a time of Kubernetes, such as `2026-01-31T12:00:00Z`. Those in logs can have the offset of their node's time zone.
 pub fn seconds(time: &str) -> Option<i64> {
-    let part = |start: usize| time.get(start..start + 2)?.parse::<u8>().ok();
-    let date =
-        Date::from_calendar_date(time.get(..4)?.parse().ok()?, Month::try_from(part(5)?).ok()?, part(8)?).ok()?;
-    let local = date.with_hms(part(11)?, part(14)?, part(17)?).ok()?.assume_utc().unix_timestamp();
-    let Some(sign) = time.rfind(['+', '-']).filter(|sign| *sign > 18) else { return Some(local) };
-    let offset = i64::from(part(sign + 1)?) * 3600 + i64::from(part(sign + 4)?) * 60;
-    Some(if time[sign..].starts_with('+') { local - offset } else { local + offset })
+    OffsetDateTime::parse(time, &Rfc3339).ok().map(OffsetDateTime::unix_timestamp)
 }
 
 /// True once a pod has mounted its volumes and started a container.

@@ -27,7 +27,7 @@ impl Log {
         let mut log = Log::default();
         for (time, line) in output.lines().map(crate::cluster::split_time) {
             log.text.extend([line, "\n"]);
-            log.times.push(pod::seconds(time));
+            log.times.push(pod::seconds(time.trim_end()));
         }
         log
     }
