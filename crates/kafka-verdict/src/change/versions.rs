@@ -79,7 +79,7 @@ fn order(pair: &Pair, before: Image, after: Image) -> Option<Risk> {
 
 fn edition(Pair { old, new, .. }: &Pair, before: Image, after: Image) -> Option<Risk> {
     // If only its name has said that the old image is `cp-server`, the new one may be a copy of it.
-    let may_be_copy = new.is_renamed && !new.has_community_jars() && !cpgen::is_enterprise(&old.properties);
+    let may_be_copy = new.is_renamed && !new.has_community_jars() && !cpgen::has_enterprise_topics(&old.properties);
     (before.is_enterprise && !after.is_enterprise && !may_be_copy && new.is_kraft()).then(|| {
         let sentence = "nodes of the community edition cannot read the metadata of the enterprise edition: it must be converted \
                         while the whole cluster is stopped";

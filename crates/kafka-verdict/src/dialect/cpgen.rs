@@ -61,8 +61,17 @@ pub const ENTERPRISE_TOPICS: [&str; 5] = [
 ];
 
 /// True if cpgen has rendered these properties for a node of the enterprise edition.
-pub(crate) fn is_enterprise(properties: &Properties) -> bool {
+pub(crate) fn has_enterprise_topics(properties: &Properties) -> bool {
     ENTERPRISE_TOPICS.iter().all(|name| properties.contains_key(*name))
+}
+
+/// True for a node of the enterprise edition. Unless the name of its image says so, the properties that cpgen has rendered do.
+pub(crate) fn is_enterprise(reference: &str, properties: &Properties) -> bool {
+    match names(reference).1 {
+        "cp-server" => true,
+        "cp-kafka" | "cp-enterprise-kafka" => false,
+        _ => has_enterprise_topics(properties),
+    }
 }
 
 /// Returns version and edition of the image in a workload of cpgen. They are those of the values, unless the tag is a version of
@@ -74,12 +83,7 @@ pub(crate) fn image(workload: &Value, reference: &str, properties: &Properties) 
     let is_release = |tag: &&str| is_of_confluent(tag) && (name.starts_with("cp-") || tag.matches('.').count() > 1);
     let declared = workload["metadata"]["labels"]["app.kubernetes.io/version"].as_str().filter(is_of_confluent)?;
     let release = tag(reference).filter(|tag| is_release(tag) || owner == "confluentinc" && version(tag).is_some());
-    let is_enterprise = match name {
-        "cp-server" => true,
-        "cp-kafka" | "cp-enterprise-kafka" => false,
-        _ => is_enterprise(properties),
-    };
-    Image::of_confluent(version(release.unwrap_or(declared))?, is_enterprise)
+    Image::of_confluent(version(release.unwrap_or(declared))?, is_enterprise(reference, properties))
 }
 
 /// True for the name of a file with a part of the state that a Job wants.

@@ -100,8 +100,7 @@ impl<'o> Process<'o> {
     /// True for a node of Apache Kafka, or of Confluent's community edition.
     pub fn is_community(&self) -> bool {
         let is_own_node = self.program == Program::Kafka && cpgen::is_rendered(self);
-        let is_enterprise = cpgen::is_enterprise(&self.properties) || names(self.reference()).1 == "cp-server";
-        self.has_community_jars() || is_own_node && !is_enterprise
+        self.has_community_jars() || is_own_node && !cpgen::is_enterprise(self.reference(), &self.properties)
     }
 
     /// True for an image without the classes of Confluent's enterprise edition.

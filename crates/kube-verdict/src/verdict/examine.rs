@@ -84,6 +84,7 @@ impl Examiner {
     }
 
     /// Like [`Examiner::examine`]. `of_folder` replaces what the file alone shows about its references.
+    #[doc(hidden)]
     pub fn examine_in_folder(&self, source: &Arc<Source>, of_folder: Option<FolderFaults>) -> Examined {
         let stream = parse_written(source, Reader::Kubectl);
         let mut examined = Examined::default();

@@ -9,6 +9,7 @@ mod selection;
 
 pub use examine::{Examined, Examiner};
 pub use exceptions::{Comments, Exceptions};
+#[doc(hidden)]
 pub use folder::FolderFaults;
 pub use outcome::{Found, Outcome, Status, Verdict};
 pub use selection::Selection;
