@@ -27,7 +27,7 @@ pub struct Gitops {
 pub struct Runner {
     /// The tool that applies the manifests.
     pub tool: SyncTool,
-    /// An image with kubectl and the version of cpgen that renders: `registry.example.com/cpgen:0.5.0-runner`.
+    /// An image with kubectl and the version of cpgen that renders: `registry.example.com/cpgen:0.6.0-runner`.
     pub image: ImageReference,
     /// CPU and memory. Unset: those of `provisioning`, with more memory for a large platform.
     #[serde(default)]
@@ -69,7 +69,7 @@ pub(crate) struct ResolvedRunner {
 /// The `app.kubernetes.io/name` of the objects of the runner.
 pub(crate) const RUNNER: &str = "runner";
 
-/// Returns the version of cpgen in a reference such as `cpgen:0.5.0-runner`. Other images may have numbers of their own.
+/// Returns the version of cpgen in a reference such as `cpgen:0.6.0-runner`. Other images may have numbers of their own.
 fn version_of(image: &str) -> Option<&str> {
     let (name, tag) = image.split('@').next()?.rsplit('/').next()?.split_once(':')?;
     let version = tag

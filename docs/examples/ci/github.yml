@@ -12,7 +12,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with: { fetch-depth: 2, persist-credentials: false } # The second commit is the base branch.
-      - uses: OWNER/cpgen@v0.5.0
+      - uses: OWNER/cpgen@v0.6.0
         with:
           render: -f kafka/values.yaml
           kube-version: 1.36..latest

@@ -2,7 +2,7 @@
 #
 #   include:
 #     - local: gitlab.yml
-#       inputs: { image: "REGISTRY/cpgen:0.5.0-shell", render: "-f kafka/values.yaml" }
+#       inputs: { image: "REGISTRY/cpgen:0.6.0-shell", render: "-f kafka/values.yaml" }
 #
 # Comments need the CI/CD variable CPGEN_TOKEN: a project access token with the role Reporter and the scope `api`.
 # Without it, and for merge requests of forks, the report is an artifact of the job.

@@ -13,7 +13,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/checkout@v7
         with: { ref: rendered, path: rendered }
-      - uses: OWNER/cpgen@v0.5.0 # After a push, it only installs cpgen.
+      - uses: OWNER/cpgen@v0.6.0 # After a push, it only installs cpgen.
       - run: |
           cpgen render --fleet environments --output-dir rendered --prune --kustomization
           rm -rf rendered/plans

@@ -136,7 +136,7 @@ pub fn digest(text: &str) -> Result<(), FormatError> {
     })
 }
 
-/// An image with its tag or digest: `registry.example.com/cpgen:0.5.0-runner`.
+/// An image with its tag or digest: `registry.example.com/cpgen:0.6.0-runner`.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 pub struct ImageReference(pub String);
 
@@ -151,6 +151,6 @@ pub(crate) fn image_reference(text: &str) -> Result<(), FormatError> {
     }
     Err(FormatError {
         sentence: format!("`{}` is not an image with a tag or a digest", excerpt(text)),
-        fix: "write it without a scheme: `registry.example.com/cpgen:0.5.0-runner`".into(),
+        fix: "write it without a scheme: `registry.example.com/cpgen:0.6.0-runner`".into(),
     })
 }

@@ -7,7 +7,7 @@ spec:
     spec:
       containers:
         - name: cpgen
-          image: REGISTRY/cpgen:0.5.0
+          image: REGISTRY/cpgen:0.6.0
           command: [/var/run/argocd/argocd-cmp-server]
           securityContext:
             runAsNonRoot: true
