@@ -17,8 +17,16 @@ use crate::cluster::{Kubectl, Patience, Retrying};
 use crate::manifest::Object;
 use crate::plan::Request;
 
-/// A look that has waited so long for the API server no longer shows one moment.
+/// A look that has been delayed for so long no longer shows one moment.
 const STALE: Duration = Duration::from_secs(5);
+
+/// One moment of a run. The monotonic clock stands still while a laptop sleeps.
+#[derive(Clone, Copy)]
+pub struct Clocks {
+    monotonic: Duration,
+    wall: i64,
+    lost: Duration,
+}
 
 /// What the command line has set up.
 #[derive(Clone, Copy)]
@@ -85,10 +93,21 @@ impl<'a> Session<'a> {
         &self.kubectl.patience
     }
 
-    /// Returns a function that says whether an outage has delayed what has been read since this call.
+    /// Returns a function that says whether what has been read since this call is too old to act on.
     pub fn begin_look(&self) -> impl Fn() -> bool {
-        let lost_before = self.patience().lost_time();
-        move || self.patience().lost_time() - lost_before >= STALE
+        let start = self.clocks();
+        move || self.delay_since(start) >= STALE
+    }
+
+    pub fn clocks(&self) -> Clocks {
+        Clocks { monotonic: self.host.now(), wall: self.host.unix_time(), lost: self.patience().lost_time() }
+    }
+
+    /// Returns the time that the run has lost to the API server, to logins, and to the sleep of its machine.
+    pub fn delay_since(&self, start: Clocks) -> Duration {
+        let now = self.clocks();
+        let slept = Duration::from_secs(now.wall.abs_diff(start.wall)).saturating_sub(now.monotonic - start.monotonic);
+        now.lost - start.lost + slept
     }
 
     /// Does `work` under the lock, which is released however that ends.

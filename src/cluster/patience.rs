@@ -3,7 +3,11 @@
 //! - A call that fails with [`ErrorKind::Unavailable`] is tried again, with growing pauses, until it has failed for [`OUTAGE`].
 //! - Before the cluster's first answer, no call is repeated: a wrong context or a missing VPN is no outage.
 //! - After a call has been given up, none is repeated for as long again, so that a run ends without waiting for each of its last steps.
+//!
+//! It also adds up the time that the run loses: to failed calls, and to calls that succeed late. kubectl hides why those are late,
+//! which may be throttling or a login prompt. So each is compared with the quickest call like it, and a slow cluster loses nothing.
 
+use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -16,6 +20,8 @@ use crate::host::{Host, TICK};
 const OUTAGE: Duration = Duration::from_secs(70);
 const FIRST_PAUSE: Duration = Duration::from_secs(1);
 const LONGEST_PAUSE: Duration = Duration::from_secs(5);
+/// A call is late if it takes so much more than twice its usual time.
+const JITTER: Duration = Duration::from_secs(1);
 
 /// An error that may be that of an outage.
 pub(crate) trait Failure {
@@ -51,6 +57,8 @@ struct State {
     lost_time: Duration,
     /// Calls fail side by side, and each moment counts once.
     counted_until: Duration,
+    /// The time of the quickest answer for each shape of a call.
+    usual_times: HashMap<String, Duration>,
 }
 
 impl<'a> Patience<'a> {
@@ -66,9 +74,34 @@ impl<'a> Patience<'a> {
         self.state().has_answered = true;
     }
 
-    /// Returns the time that failed calls and the pauses after them have taken so far.
+    /// Returns the time that late calls, failed calls and the pauses after them have taken so far.
     pub fn lost_time(&self) -> Duration {
         self.state().lost_time
+    }
+
+    /// Makes a call, and counts its delay. Calls of one `shape` do about the same work.
+    pub(super) fn timed<T>(&self, shape: &str, call: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
+        let began = self.host.now();
+        let result = call();
+        let (time, usual) = (self.host.now() - began, self.state().usual_times.get(shape).copied());
+        if result.as_ref().err().and_then(Error::outage).is_none() && usual.is_none_or(|usual| time < usual) {
+            self.state().usual_times.insert(shape.to_owned(), time);
+        }
+        let usual = usual.unwrap_or_default();
+        if time > 2 * usual + JITTER {
+            self.count_lost_time(began + usual);
+        }
+        result
+    }
+
+    /// For a call that may take up to `limit`, because it waits for a pod. Only a login makes it take longer.
+    pub(super) fn timed_beyond<T>(&self, limit: Duration, call: impl FnOnce() -> T) -> T {
+        let began = self.host.now();
+        let result = call();
+        if self.host.now() - began > limit + JITTER {
+            self.count_lost_time(began + limit);
+        }
+        result
     }
 
     /// Tries a call until it ends with anything but an outage, or the outage has lasted too long.
@@ -119,6 +152,6 @@ impl<'a> Patience<'a> {
         let (now, mut state) = (self.host.now(), self.state());
         let uncounted = now.saturating_sub(began.max(state.counted_until));
         state.lost_time += uncounted;
-        state.counted_until = now;
+        state.counted_until = state.counted_until.max(now);
     }
 }

@@ -27,8 +27,8 @@ impl<'a> Retrying<'a> {
         self.kubectl
     }
 
-    fn read<T>(&self, call: impl Fn() -> Result<T>) -> Result<T> {
-        self.patience.repeat(|_| call()).inspect(|_| self.patience.note_answer())
+    fn read<T>(&self, shape: &str, call: impl Fn() -> Result<T>) -> Result<T> {
+        self.patience.repeat(|_| self.patience.timed(shape, &call)).inspect(|_| self.patience.note_answer())
     }
 
     /// Does not wait for a pod or a kubelet that fails. That is a finding, which `cpgen status` has to report at once.
@@ -39,14 +39,14 @@ impl<'a> Retrying<'a> {
         })?
     }
 
-    fn write<T>(&self, is_dry_run: bool, call: impl Fn() -> Result<T>) -> Result<T> {
-        if is_dry_run { self.read(call) } else { call() }
+    fn write<T>(&self, objects: &[&Value], is_dry_run: bool, call: impl Fn() -> Result<T>) -> Result<T> {
+        if is_dry_run { self.read(&format!("dry run of {}", objects.len()), call) } else { call() }
     }
 }
 
 impl Kubectl for Retrying<'_> {
     fn server(&self) -> Result<Server> {
-        self.read(|| self.kubectl.server())
+        self.read("server", || self.kubectl.server())
     }
 
     /// The kubeconfig answers this and the next call, so they do not show that the cluster answers.
@@ -59,43 +59,47 @@ impl Kubectl for Retrying<'_> {
     }
 
     fn served<'k>(&self, kinds: &[&'k str]) -> Result<Vec<&'k str>> {
-        self.read(|| self.kubectl.served(kinds))
+        self.read("served", || self.kubectl.served(kinds))
     }
 
     fn list(&self, query: &Query) -> Result<Listing> {
-        self.read(|| self.kubectl.list(query))
+        self.read(&format!("list {query:?}"), || self.kubectl.list(query))
     }
 
     fn list_large(&self, query: &Query) -> Result<Listing> {
-        self.read(|| self.kubectl.list_large(query))
+        self.read(&format!("large list {query:?}"), || self.kubectl.list_large(query))
     }
 
     fn get(&self, namespace: &str, names: &[ObjectRef]) -> Result<Vec<Value>> {
-        self.read(|| self.kubectl.get(namespace, names))
+        self.read(&format!("get {names:?}"), || self.kubectl.get(namespace, names))
     }
 
     fn outlines(&self, namespace: &str, kind: &str, names: &[&str]) -> Result<Vec<Outline>> {
-        self.read(|| self.kubectl.outlines(namespace, kind, names))
+        self.read(&format!("outlines of {} {kind}", names.len()), || self.kubectl.outlines(namespace, kind, names))
     }
 
     fn apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<()> {
-        self.write(mode.is_dry_run, || self.kubectl.apply(namespace, objects, mode))
+        self.write(objects, mode.is_dry_run, || self.kubectl.apply(namespace, objects, mode))
     }
 
     fn apply_and_read(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode) -> Result<Vec<Value>> {
-        self.write(mode.is_dry_run, || self.kubectl.apply_and_read(namespace, objects, mode))
+        self.write(objects, mode.is_dry_run, || self.kubectl.apply_and_read(namespace, objects, mode))
     }
 
     fn create(&self, namespace: &str, objects: &[&Value], is_dry_run: bool) -> Result<()> {
-        self.write(is_dry_run, || self.kubectl.create(namespace, objects, is_dry_run))
+        self.write(objects, is_dry_run, || self.kubectl.create(namespace, objects, is_dry_run))
     }
 
     fn dry_run(&self, namespace: &str, request: &DryRun) -> Result<Value> {
-        self.read(|| self.kubectl.dry_run(namespace, request))
+        let name = match request {
+            DryRun::Create(object) => &ObjectRef::of(object),
+            DryRun::Merge { name, .. } => *name,
+        };
+        self.read(&format!("dry run of {name}"), || self.kubectl.dry_run(namespace, request))
     }
 
     fn patch(&self, namespace: &str, name: &ObjectRef, patch: &Patch) -> Result<()> {
-        self.kubectl.patch(namespace, name, patch)
+        self.patience.timed(&format!("patch {name}"), || self.kubectl.patch(namespace, name, patch))
     }
 
     fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
@@ -119,7 +123,7 @@ impl Kubectl for Retrying<'_> {
     }
 
     fn exec(&self, request: &Exec) -> Result<String> {
-        self.read_from_pod(|| self.kubectl.exec(request))
+        self.read_from_pod(|| self.patience.timed_beyond(request.timeout, || self.kubectl.exec(request)))
     }
 
     fn has_changed(&self, query: &Query, longest: Duration) -> bool {
@@ -127,6 +131,6 @@ impl Kubectl for Retrying<'_> {
     }
 
     fn deleted_job(&self, seen: &Value) -> Result<Option<Value>> {
-        self.read(|| self.kubectl.deleted_job(seen))
+        self.read("deleted Job", || self.kubectl.deleted_job(seen))
     }
 }

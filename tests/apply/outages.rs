@@ -140,3 +140,31 @@ fn a_rollback_that_loses_its_last_answers_is_complete() {
         assert_eq!(outcome.code, Some(0), "at {moment}: {}", outcome.said);
     }
 }
+
+#[test]
+fn a_look_with_a_late_answer_is_repeated() {
+    let trial = Trial::new(json!({}), json!({}), "restart orders-kafka-1 --yes");
+    let [note, eviction, ..] = trial.writes()[..] else { panic!("too few writes") };
+    let lag = Box::new(Event::Edit(|world| {
+        let kafka = world.kafka.as_mut().unwrap();
+        kafka.behind.insert("orders-kafka-0".to_owned(), 1);
+        kafka.slow = Some("orders-kafka-0");
+    }));
+    // Kafka has answered before the note, and its pods stay Ready.
+    for moment in note..eviction {
+        for event in [Event::Delay(MINUTE / 6, lag.clone()), Event::Sleep(MINUTE / 6, lag.clone())] {
+            let outcome = trial.start.clone().run_disturbed(&trial.lab.command(trial.line), moment, event);
+            assert!(outcome.code == Some(1) && outcome.deleted.is_empty(), "at {moment}: {}", outcome.said);
+        }
+    }
+}
+
+#[test]
+fn an_api_server_that_is_always_slow_stops_no_run() {
+    let new = json!({ "kafka": { "podAnnotations": { "a": "b" } } });
+    let lab = Lab::new(&[("old", json!({ "kafka": { "replicas": 4 } })), ("new", new)]);
+    let mut world = lab.answering("old");
+    world.latency = Duration::from_secs(6);
+    let said = lab.ends(&mut world, "-f new.yaml --timeout=30m", 0, &["complete"]).said;
+    lab.assert_complete(&world, "new", &said);
+}

@@ -2,7 +2,7 @@
 //!
 //! Before each step that writes, it passes a [`Gate`], at which the run looks again. It keeps the snapshot of the decision up to
 //! date with its own writes, so that the run can tell them from those of others, and deletes only the UIDs that it has there.
-//! It passes the gate again if an outage has delayed the look, and before it repeats a write.
+//! It passes the gate again if the look has been delayed, and before it repeats a write.
 
 mod headway;
 mod hopeless;
@@ -123,7 +123,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
                 return Ok(());
             }
         }
-        Err(cluster::Error::new(ErrorKind::Unavailable, "the API server fails too often for one look at the platform")
+        Err(cluster::Error::new(ErrorKind::Unavailable, "the API server fails or is late too often for one look at the platform")
             .into())
     }
 

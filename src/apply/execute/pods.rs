@@ -87,7 +87,7 @@ impl<'s> Stopper<'s> {
         self.may_delete
     }
 
-    /// With `needs_hooks`, the hooks still decide when the servers stop. `is_stale` says whether an outage has delayed `sight`.
+    /// With `needs_hooks`, the hooks still decide when the servers stop. `is_stale` says whether `sight` has been delayed.
     pub fn stop(
         &mut self,
         nodes: &[usize],
@@ -145,7 +145,7 @@ impl<'s> Stopper<'s> {
         let unlabelled = seen.iter().filter(|pod| label(pod, PLATFORM_LABEL).is_none()).map(|pod| ObjectRef::of(pod));
         let live = [cluster.list(&cluster.query(&["pod"]))?, cluster.get(&Vec::from_iter(unlabelled))?].concat();
         if is_stale() {
-            return Ok(Some("the API server was away during the checks, so they are repeated".to_owned()));
+            return Ok(Some("the API server was away or slow during the checks, so they are repeated".to_owned()));
         }
         let ready = BTreeSet::from_iter(live.iter().filter(|pod| pod::is_ready(pod)).map(uid));
         let changed = seen.iter().find(|pod| pod::is_ready(pod) != ready.contains(uid(pod)));

@@ -135,7 +135,7 @@ fn erase(replacement: &mut Replacement, pod: &Value, claims: &[Value], waiter: &
         session.confirm_lock()?;
         parked(session, pod)?;
         if is_stale() {
-            return Ok(Some("the API server was away during the checks".to_owned()));
+            return Ok(Some("the API server was away or slow during the checks".to_owned()));
         }
         for claim in pending {
             console.say(format!("  deleting pvc/{}", pod::name(claim)));

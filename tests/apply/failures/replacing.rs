@@ -1,8 +1,10 @@
 //! `cpgen restart POD --replace-disk`. The model fails a test if a PVC is deleted while its server may run.
 
+use std::time::Duration;
+
 use super::*;
 use crate::apply::lab::wanted;
-use crate::support::memory::{End, text};
+use crate::support::memory::{End, Event, Moment, Repeated, text};
 
 /// A broker and a leading voter of each layout, with the PVCs that go.
 const NODES: [(Layout, &str, &str); 5] = [
@@ -157,4 +159,49 @@ fn a_refusal_names_its_cause_and_stops_no_pod() {
         assert_erased(&mut world, "", &said);
         assert!(world.truth().stopped.is_empty(), "{said}");
     }
+}
+
+#[test]
+fn no_pvc_goes_on_the_strength_of_a_late_look() {
+    let (lab, mut start) = platform(Layout::Separate, Shape::Usual);
+    let line = accepted(&lab, &mut start, NODES[0].1);
+    let moments = lab.run(&mut start.clone(), &line, End::AfterWrites(3)).moments;
+    let deletion = moments.iter().rposition(|moment| *moment == Moment::Write).unwrap();
+    let command = lab.command(&format!("{line} --yes"));
+    // The last two calls before it confirm the lock and read the pod. Without a delay, no run could see the failure.
+    for (before, seconds, claims) in [(1, 0, NODES[0].2), (1, 10, ""), (2, 10, "")] {
+        let mut world = start.clone();
+        let failure = Event::Edit(|world| world.fail(&[(1, Crashing)]));
+        let event = Event::Delay(Duration::from_secs(seconds), failure.into());
+        let said = world.run_disturbed(&command, deletion - before, event).said;
+        assert_eq!(world.truth().erased.join(" "), claims, "{said}");
+    }
+}
+
+#[test]
+fn a_second_run_in_the_middle_erases_no_second_disk() {
+    let (lab, mut start) = platform(Layout::Separate, Shape::Usual);
+    let line = accepted(&lab, &mut start, NODES[0].1);
+    let command = lab.command(&format!("{line} --yes"));
+    let (moments, second) = (start.clone().run_with(&*command, End::Never).moments, Repeated::new(command.clone()));
+    for write in (0..moments.len()).filter(|at| moments[*at] == Moment::Write) {
+        for moment in write - 1..=write + 1 {
+            let mut world = start.clone();
+            let said = world.run_disturbed(&command, moment, Event::SecondRun(second.clone())).said;
+            assert_erased(&mut world, NODES[0].2, &format!("at {moment}: {said}"));
+        }
+    }
+}
+
+#[test]
+fn a_broker_that_may_recover_its_logs_keeps_its_disk_until_it_crashes() {
+    let (lab, mut world) = platform(Layout::Separate, Shape::Usual);
+    let line = accepted(&lab, &mut world, NODES[0].1);
+    world.fail(&[(0, Recovering)]);
+    let mut patient = world.clone();
+    let waited = lab.ends(&mut patient, &line, 1, &["recovers its logs"]);
+    assert_erased(&mut patient, "", &waited.said);
+    let crash = Event::Edit(|world| world.fail(&[(0, Crashing)]));
+    let said = world.run_disturbed(&lab.command(&format!("{line} --yes")), waited.moments.len() / 2, crash).said;
+    assert_erased(&mut world, NODES[0].2, &said);
 }

@@ -47,6 +47,12 @@ pub enum Event {
     /// The call has its effect, and its answer is lost.
     FailAfter,
     Outage(Outage),
+    /// The call succeeds after this time, as with throttling or a login prompt. The other event happens meanwhile.
+    Delay(Duration, Box<Event>),
+    /// Like a delay, but the laptop sleeps.
+    Sleep(Duration, Box<Event>),
+    /// Any other change.
+    Edit(fn(&mut World)),
 }
 
 /// A command that often meets the same world, because most calls change nothing. It then has the same result.
@@ -205,6 +211,15 @@ impl State {
                 self.witness.slept = command.run(world).time + Duration::from_secs(60);
             }
             Event::FailBefore | Event::FailAfter => {}
+            Event::Delay(time, meanwhile) => {
+                self.time += *time;
+                self.let_happen(meanwhile);
+            }
+            Event::Sleep(time, meanwhile) => {
+                self.witness.slept += *time;
+                self.let_happen(meanwhile);
+            }
+            Event::Edit(edit) => edit(world),
             Event::Outage(outage) => {
                 self.witness.outage_end = self.time + outage.length;
                 outage.meanwhile.iter().for_each(|event| self.let_happen(event));
@@ -220,6 +235,7 @@ impl State {
     ) -> Result<T> {
         let lost = Err(Error::new(ErrorKind::Unavailable, "Unable to connect to the server: EOF"));
         let (known, writes) = (self.world.violations.len(), self.writes);
+        self.time += self.world.latency;
         let result = match self.begin(moment) {
             Some(Event::FailBefore) => lost,
             Some(Event::FailAfter | Event::Outage(Outage { has_effect: true, .. })) => answer(self).and(lost),

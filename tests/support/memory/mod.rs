@@ -78,6 +78,8 @@ pub struct World {
     pub pending: &'static [&'static str],
     /// If set, new pods say that they are Ready since this time, and no pod counts as available during a roll.
     pub uncounted_since: Option<&'static str>,
+    /// The time that each call takes.
+    pub latency: Duration,
     /// These Secrets do not exist.
     pub missing_secrets: &'static [&'static str],
     /// The objects that runs have applied, whether or not that has changed them.
