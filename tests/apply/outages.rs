@@ -53,11 +53,9 @@ impl Trial {
             let (outcome, world) = self.run(moment, Outage { length: MINUTE, has_effect, meanwhile: None });
             let story = format!("at {moment}, {has_effect}:\n{}", outcome.said);
             assert!(outcome.code == Some(0) && outcome.said.contains("retrying for up to"), "{story}");
-            assert_eq!(
-                (deletions(&outcome), world.jobs_started),
-                (deletions(&self.calm), self.end.jobs_started),
-                "{story}"
-            );
+            assert_eq!(deletions(&outcome), deletions(&self.calm), "{story}");
+            // One check may be repeated.
+            assert!((self.end.jobs_started..=self.end.jobs_started + 1).contains(&world.jobs_started), "{story}");
             assert!(world.objects.keys().eq(self.end.objects.keys()), "{story}");
             self.lab.assert_complete(&world, "new", &story);
         }
@@ -67,6 +65,7 @@ impl Trial {
 fn deletions(outcome: &Outcome) -> Vec<String> {
     let mut names = Vec::from_iter(outcome.deleted.iter().map(ToString::to_string));
     names.sort();
+    names.dedup_by(|one, other| one == other && one.starts_with("job."));
     names
 }
 
@@ -167,4 +166,17 @@ fn an_api_server_that_is_always_slow_stops_no_run() {
     world.latency = Duration::from_secs(6);
     let said = lab.ends(&mut world, "-f new.yaml --timeout=30m", 0, &["complete"]).said;
     lab.assert_complete(&world, "new", &said);
+}
+
+#[test]
+fn a_broker_that_gets_a_partition_during_an_outage_is_drained_again() {
+    let trial = Trial::new(json!({ "kafka": { "replicas": 4 } }), json!({}), APPLY);
+    let mut repetitions = 0;
+    for moment in trial.writes().into_iter().flat_map(|write| [write - 1, write]) {
+        let new_topic = Event::Edit(|world| world.drained.clear());
+        let (outcome, world) = trial.run(moment, Outage { length: MINUTE, has_effect: false, meanwhile: Some(new_topic.into()) });
+        trial.lab.assert_complete(&world, "new", &outcome.said);
+        repetitions += outcome.said.matches("runs again, because its result").count();
+    }
+    assert!(repetitions > 0);
 }

@@ -85,16 +85,15 @@ fn steps_of(
     let actions = &stage.edge.actions;
     let (checks, changes) =
         actions.split_at(actions.iter().take_while(|action| matches!(action, Action::RunJob { .. })).count());
-    let checks = checks.iter().map(|check| steps::job_of(check, situation)).collect::<Result<Vec<Step>>>()?;
-    let of_checks = checks.iter().flat_map(|step| if let Step::RunJob(_, objects) = step { &objects[..] } else { &[] });
-    let of_checks: BTreeSet<ObjectRef> = of_checks.map(ObjectRef::of).collect();
+    let checks = checks.iter().map(|check| steps::objects_of_job(check, situation)).collect::<Result<Vec<_>>>()?;
+    let of_checks = BTreeSet::from_iter(checks.iter().flat_map(|(_, objects)| objects).map(ObjectRef::of));
     let mut known: BTreeSet<ObjectRef> =
         inventory.labelled().chain(values_of(stage.wanted())).map(ObjectRef::of).collect();
     known.extend(of_checks.iter().cloned());
     let mut all = Vec::new();
     if !checks.is_empty() && !steps::is_past_checks(situation) {
         all.push(Step::Remember(of_checks));
-        all.extend(checks);
+        all.extend(checks.into_iter().map(|(job, objects)| Step::CheckPrecondition(job, objects)));
     }
     let swaps = disks::swaps(situation, route, inputs)?;
     known.extend(swaps.refill.iter().map(ObjectRef::of));

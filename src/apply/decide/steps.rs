@@ -50,6 +50,8 @@ pub enum Step {
     },
     /// Runs a Job anew, unless it still runs, and waits for it. The objects are the Job and what it needs.
     RunJob(ObjectRef, Vec<Value>),
+    /// Like [`Step::RunJob`]. The Job runs again if its result is old when the StatefulSets are about to change.
+    CheckPrecondition(ObjectRef, Vec<Value>),
     /// Runs a Job that is no part of the platform, and removes its objects again.
     RunAside(ObjectRef, Vec<Value>),
     PatchPvcs(Vec<ObjectRef>, Value),
@@ -127,13 +129,17 @@ pub fn moving_jobs<'v>(objects: impl Iterator<Item = &'v Value>) -> Vec<ObjectRe
     objects.filter(moves).map(ObjectRef::of).collect()
 }
 
-pub fn job_of(action: &Action, situation: &Situation) -> Result<Step> {
+fn job_of(action: &Action, situation: &Situation) -> Result<Step> {
+    objects_of_job(action, situation).map(|(job, objects)| Step::RunJob(job, objects))
+}
+
+pub fn objects_of_job(action: &Action, situation: &Situation) -> Result<(ObjectRef, Vec<Value>)> {
     let (folder, stage) = match action {
         Action::RunJob { folder, stage, .. } => (folder.as_str(), stage.as_str()),
         _ => ("", ""),
     };
     let lacks_job = || Error::Usage(format!("the folder {folder} lacks its Job; write the plan again"));
-    job(situation.stage.folder(folder), stage).map(|(job, objects)| Step::RunJob(job, objects)).ok_or_else(lacks_job)
+    job(situation.stage.folder(folder), stage).ok_or_else(lacks_job)
 }
 
 /// Returns the steps for the Jobs that are [`postponed`].

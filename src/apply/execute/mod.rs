@@ -7,6 +7,7 @@
 mod headway;
 mod hopeless;
 mod pods;
+mod preconditions;
 mod refill;
 mod replace;
 mod resize;
@@ -36,6 +37,7 @@ use crate::observe::live::{Job, Pvc, uid};
 use crate::observe::roll::{hold, stopped};
 use crate::plan::overlay;
 pub use replace::release_abandoned;
+use preconditions::Precondition;
 use roll::Rolling;
 use wait::Waiter;
 
@@ -46,7 +48,7 @@ pub enum Gate<'p> {
     Lock,
     /// Nobody has changed an object that the task changes or deletes.
     Objects,
-    /// The pods that are about to roll would come back.
+    /// The pods that are about to roll would come back, and the preconditions of the stage hold.
     Restarts,
     /// These pods would come back.
     Pods(&'p [&'p Value]),
@@ -64,6 +66,8 @@ pub struct Executor<'e, 's, 'h> {
     guard: &'e mut Guard<'e>,
     /// The workloads that have been deleted without their pods, and are still to be applied.
     orphaned: Vec<ObjectRef>,
+    /// Empty once the StatefulSets have changed. Pods may be down then, so that these Jobs would never pass.
+    preconditions: Vec<Precondition>,
 }
 
 impl<'e, 's, 'h> Executor<'e, 's, 'h> {
@@ -76,7 +80,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         expected: Snapshot,
         guard: &'e mut Guard<'e>,
     ) -> Executor<'e, 's, 'h> {
-        Executor { session, store, history, approval, expected, guard, orphaned: Vec::new() }
+        Executor { session, store, history, approval, expected, guard, orphaned: Vec::new(), preconditions: Vec::new() }
     }
 
     pub fn run(&mut self, decision: &Decision) -> Result<()> {
@@ -91,6 +95,9 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             }
             self.note_state(step);
             self.execute(step, decision, &waiter)?;
+            if !step.is_empty() && matches!(step, Step::Apply(_) | Step::Remove(_, Cascade::Orphan)) {
+                self.preconditions.clear();
+            }
             let restored = match step {
                 Step::Apply(objects) => &objects[..],
                 Step::Recreate(set) => std::slice::from_ref(set),
@@ -119,7 +126,8 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         for _ in 0..MOST_LOOKS {
             let is_stale = self.session.begin_look();
             (self.guard)(&self.expected, gate)?;
-            if !is_stale() {
+            let is_outdated = is_stale() || matches!(gate, Gate::Restarts) && self.renew_preconditions()?;
+            if !is_outdated {
                 return Ok(());
             }
         }
@@ -150,6 +158,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
                     _ => Ok(()),
                 })?;
             }
+            Step::CheckPrecondition(job, objects) => self.check_precondition(job, objects, mode)?,
             Step::RunJob(job, objects) => self.run_job(job, objects, mode, waiter)?,
             Step::RunAside(job, objects) => {
                 let names = references(&Vec::from_iter(objects));
@@ -211,6 +220,9 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         session.patience().repeat(|attempt| {
             if attempt == Attempt::Repeated {
                 pending = self.unapplied(&pending, mode)?;
+                if matches!(gate, Gate::Restarts) && pending.iter().all(|manifest| manifest["kind"] != "StatefulSet") {
+                    self.preconditions.clear();
+                }
                 if !pending.is_empty() {
                     self.pass(gate)?;
                 }
@@ -413,7 +425,8 @@ fn still_there(session: &Session, seen: &[Value]) -> Result<Vec<Value>> {
 fn gate(step: &Step) -> Option<Gate<'static>> {
     match step {
         Step::Hold(_) | Step::Apply(_) | Step::Recreate(_) | Step::Remove(_, Cascade::Orphan) => Some(Gate::Restarts),
-        Step::RunJob(..)
+        Step::CheckPrecondition(..)
+ | Step::RunJob(..)
         | Step::PatchPvcs(..)
         | Step::Remove(..)
         | Step::Prune(_)
@@ -440,7 +453,7 @@ fn gate(step: &Step) -> Option<Gate<'static>> {
 /// Says what holds in the cluster if the run ends during a step. `None` if that is as for the step before.
 fn state_during(step: &Step) -> Option<String> {
     match step {
-        Step::RunJob(job, _) | Step::RunAside(job, _) => {
+        Step::CheckPrecondition(job, _) | Step::RunJob(job, _) | Step::RunAside(job, _) => {
             Some(format!("{job} goes on in the cluster, but no later step will start"))
         }
         Step::Wait { names, .. } => {

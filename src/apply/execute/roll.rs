@@ -14,6 +14,7 @@ use serde_json::Value;
 use super::headway::Headway;
 use super::hopeless::{Suspects, gave_up};
 use super::pods::{Stopper, pods_by_selector};
+use super::preconditions::JobSuccess;
 use super::wait::{FOLLOW, Look, RAREST, Turn, Waiter, short};
 use super::{mark, stall};
 use crate::apply::approval::Approval;
@@ -82,7 +83,7 @@ pub struct Rolling<'r, 'w, 'a> {
     progress: Progress,
     awaited: Vec<Awaited>,
     /// The UID of the pod for which the plan's Job has just passed.
-    vetted_uid: Option<String>,
+    vetted: Option<(String, JobSuccess)>,
     /// The last look, and why the roller has paused at it.
     sight: Option<Sight>,
     pause: Option<Pause>,
@@ -112,9 +113,9 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         checks: &'r Checks,
         targets: &'r Targets,
     ) -> Self {
-        let (roll, goal, progress, awaited, vetted_uid, sight, pause) = Default::default();
+        let (roll, goal, progress, awaited, vetted, sight, pause) = Default::default();
         let stopper = Stopper::new(waiter.session, targets);
-        Rolling { waiter, approval, checks, targets, stopper, roll, goal, progress, awaited, vetted_uid, sight, pause }
+        Rolling { waiter, approval, checks, targets, stopper, roll, goal, progress, awaited, vetted, sight, pause }
     }
 
     pub fn run(mut self, gates: &mut dyn Gates) -> Result<()> {
@@ -293,12 +294,13 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         is_stale: &dyn Fn() -> bool,
     ) -> Result<()> {
         let (platform, first) = (&sight.platform, &sight.platform.nodes[nodes[0]]);
-        let is_vetted = self.vetted_uid.take().is_some_and(|uid| uid == first.uid);
+        let (session, start) = (self.waiter.session, self.waiter.session.clocks());
+ let is_vetted = self.vetted.take().is_some_and(|(uid, job)| uid == first.uid && job.still_holds(session));
         let waived = self.waived(nodes, platform);
         let is_waived = |risk: RiskName| waived.iter().any(|objection| objection.risk == risk);
         // The Job can take minutes, so another look follows it.
         if !is_vetted && !is_waived(RiskName::NEEDED_POD) && !platform.serves_nothing(first) && gates.run_job()? {
-            self.vetted_uid = Some(first.uid.clone());
+            self.vetted = Some((first.uid.clone(), JobSuccess::since(start, session)));
             return Ok(());
         }
         self.object(&roller::hazards(nodes, platform))?;
