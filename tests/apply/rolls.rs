@@ -73,7 +73,8 @@ fn a_stale_count_of_available_pods_holds_a_roll_only_while_a_pod_is_young() {
                 ready["lastTransitionTime"] = json!("2001-01-01T00:00:00Z");
             }
         }
-        lab.ends(&mut world, "-f new.yaml", code, &[words]);
+        let outcome = lab.ends(&mut world, "-f new.yaml", code, &[words]);
+        assert_eq!(outcome.time.as_secs() < 60, code == 0, "{:?} in the model", outcome.time);
         assert_eq!(stopped(&mut world), order);
     }
 }

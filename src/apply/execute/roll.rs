@@ -145,13 +145,15 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         let session @ Session { cluster, options, .. } = self.waiter.session;
         let stalled = turn.waited - self.progress.last_step;
         let has_waited = |time: Duration| stalled >= time.min(options.idle_timeout / 2);
-        if let Some((set, is_hopeless)) = self.unready_set()? {
+        if let Some((set, successor)) = self.unready_set()? {
+ let is_hopeless = successor.as_ref().is_some_and(|pod| self.waiter.is_hopeless(pod));
             if turn.explains {
                 self.explain(&set, turn)?;
             }
             if !(turn.explains && has_waited(SLOW_START) || self.roll.has_suspects() || is_hopeless) {
-                // No watch reports on a StatefulSet of another program.
-                return Ok(Some(if label(&set, PLATFORM_LABEL).is_some() { RAREST } else { AGAIN }));
+                // No watch reports on a StatefulSet of another program, or that a Ready pod has settled.
+ let is_watched = label(&set, PLATFORM_LABEL).is_some() && !successor.as_ref().is_some_and(pod::is_ready);
+                return Ok(Some(if is_watched { RAREST } else { AGAIN }));
             }
         } else {
             self.progress.explanation.clear();
@@ -370,18 +372,17 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         }
     }
 
-    /// Returns the StatefulSet of an awaited pod that is not back as far as Kubernetes knows, and whether that pod is hopeless.
-    fn unready_set(&self) -> Result<Option<(Value, bool)>> {
+    /// Returns the StatefulSet of an awaited pod that is not back as far as Kubernetes knows, and the new pod if it exists.
+    fn unready_set(&self) -> Result<Option<(Value, Option<Value>)>> {
+        let Session { cluster, host, .. } = self.waiter.session;
         for Awaited { set, name, old_uid } in &self.awaited {
-            let found = self.waiter.session.cluster.get(&[set.clone(), ObjectRef::new("", "Pod", name)])?;
+            let found = cluster.get(&[set.clone(), ObjectRef::new("", "Pod", name)])?;
             let successor = found.iter().find(|pod| pod["kind"] == "Pod" && uid(pod) != old_uid);
-            let is_ready = successor.is_some_and(pod::is_ready);
-            let is_hopeless = successor.is_some_and(|pod| self.waiter.is_hopeless(pod));
-            let Some(set) = found.into_iter().find(|object| object["kind"] == "StatefulSet") else { continue };
-            if !is_ready
-                || self.goal.needs_settling && Workload(&set).available_replicas() < Workload(&set).ready_replicas()
-            {
-                return Ok(Some((set, is_hopeless)));
+            let Some(set) = found.iter().find(|object| object["kind"] == "StatefulSet") else { continue };
+            let is_counted = !self.goal.needs_settling || Workload(set).available_replicas() >= Workload(set).ready_replicas();
+            let is_back = |pod| pod::is_ready(pod) && (is_counted || roll::has_settled(set, pod, host.unix_time()));
+            if !successor.is_some_and(is_back) {
+                return Ok(Some((set.clone(), successor.cloned())));
             }
         }
         Ok(None)

@@ -17,7 +17,7 @@ use super::rollout::pods_of;
 use super::{Fact, Observation, pod};
 use crate::model::resolved::{BATCH_ANNOTATION, CLOSING_ANNOTATION};
 pub use hazards::terminating;
-pub use nodes::{is_foreign_zookeeper, platform};
+pub use nodes::{has_settled, is_foreign_zookeeper, platform};
 pub(super) use partitions::{contradiction, controller_count};
 
 /// Returns the servers that a word names: a pod, a workload, or a component. Without a word, all.

@@ -33,15 +33,12 @@ pub fn is_foreign_zookeeper(pod: &Value) -> bool {
     pod::component(pod).is_empty() && items(&pod["spec"], "containers").any(is_server)
 }
 
-/// True if all Ready pods have been so for `minReadySeconds`.
+/// True if a pod's own condition shows that it has been Ready for `minReadySeconds`, with a margin for the clock of its node.
 ///
-/// The workload's count can be many minutes old: while pods lack a new volume, each sync of their StatefulSet fails, and its
-/// controller backs off. So the pods' own conditions count too, with a margin because they come from other clocks.
-fn is_settled(workload: &Value, pods: &[&Value], now: i64) -> bool {
-    let ready = Vec::from_iter(pods.iter().filter(|pod| pod::is_ready(pod)));
-    let least_seconds = workload["spec"]["minReadySeconds"].as_i64().unwrap_or(0) + CLOCK_MARGIN_SECONDS;
-    Workload(workload).available_replicas() >= ready.len() as u64
-        || ready.iter().all(|pod| pod::is_ready_longer_than(pod, least_seconds, now))
+/// The workload's count of available pods can be many minutes old: while pods lack a new volume, each sync of their StatefulSet
+/// fails, and its controller backs off.
+pub fn has_settled(workload: &Value, pod: &Value, now: i64) -> bool {
+    pod::is_ready_longer_than(pod, workload["spec"]["minReadySeconds"].as_i64().unwrap_or(0) + CLOCK_MARGIN_SECONDS, now)
 }
 
 fn seats(observation: &Observation) -> Vec<Seat<'_>> {
@@ -49,14 +46,14 @@ fn seats(observation: &Observation) -> Vec<Seat<'_>> {
     for workload in observation.workloads() {
         let mut pods = pods_of(workload, &observation.pods);
         pods.retain(|pod| pod::is_server(pod));
-        let are_all_settled = is_settled(workload, &pods, observation.time);
         // Those that Kubernetes counts as available have been Ready for the longest time.
         let mut ready_since =
             Vec::from_iter(pods.iter().filter(|pod| pod::is_ready(pod)).map(|pod| pod::readiness_changed(pod)));
         ready_since.sort_unstable();
-        let first_unsettled = ready_since.get(Workload(workload).available_replicas() as usize).copied().flatten();
+        let first_unsettled = ready_since.get(Workload(workload).available_replicas() as usize).copied();
         let is_settled = |pod: &Value| {
-            are_all_settled || pod::readiness_changed(pod).is_some_and(|since| Some(since) < first_unsettled)
+            let is_older = |first| pod::readiness_changed(pod).is_some_and(|since| Some(since) < first);
+            first_unsettled.is_none_or(is_older) || has_settled(workload, pod, observation.time)
         };
         let mut pods = Vec::from_iter(pods.into_iter().map(Cow::Borrowed));
         let first_missing = if workload["kind"] == "StatefulSet" { 0 } else { pods.len() as u64 };

@@ -13,10 +13,15 @@ use crate::plan::format::{Action, Check, Edge};
 /// Succeeds in a pod whose ZooKeeper is in the quorum.
 const SERVES: &str = "exec 3<>/dev/tcp/127.0.0.1/2181 && echo srvr >&3 && [[ $(cat <&3) == *Mode:* ]]";
 
+/// Returns a number in the `spec` of a workload, or 0.
+fn setting(name: &ObjectRef, field: &str, objects: &[Object]) -> u64 {
+    let workload = objects.iter().find(|object| ObjectRef::of(&object.value) == *name);
+    workload.and_then(|workload| workload.value["spec"][field].as_u64()).unwrap_or(0)
+}
+
 /// Returns the hours that a rollout may take: ten minutes for each pod, and at least two hours.
 fn hours(name: &ObjectRef, objects: &[Object]) -> u64 {
-    let workload = objects.iter().find(|object| ObjectRef::of(&object.value) == *name);
-    workload.and_then(|workload| workload.value["spec"]["replicas"].as_u64()).unwrap_or(0).div_ceil(6).max(2)
+    setting(name, "replicas", objects).div_ceil(6).max(2)
 }
 
 pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
@@ -61,7 +66,7 @@ pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
                 ));
             }
             Action::ReplacePods { stateful_set, pods, check } => {
-                let available = format!("--for=jsonpath='{{.status.availableReplicas}}'={}", pods.len());
+                
                 for pod in pods {
                     match check {
                         Some(Check::Job { job }) => lines.extend(run_job(job)),
@@ -75,7 +80,9 @@ pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
                         "until kubectl wait pod/{pod}{here} --for=condition=ready --timeout=2h; do sleep 5; done"
                     ));
                 }
-                lines.push(format!("kubectl wait statefulset/{stateful_set}{here} {available} --timeout=2h"));
+                // The StatefulSet's count of available pods can be many minutes old here.
+                let seconds = setting(&ObjectRef::stateful_set(stateful_set), "minReadySeconds", rendered);
+                lines.extend((seconds > 0).then(|| format!("sleep {seconds}")));
             }
             Action::Wait { objects } => lines.extend(objects.iter().map(|object| match object.is_job() {
                 true => format!("kubectl wait {object}{here} --for=condition=complete --timeout=2h"),
