@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use kube_verdict::source::visible;
 
-use crate::passwords::scrub;
+use crate::passwords::{scrub, scrub_prompt};
 use crate::terminal::screen;
 
 const WARNING: &str = "Warning: ";
@@ -83,7 +83,10 @@ fn show_prompts(chunks: &Receiver<Vec<u8>>) {
                 let is_error = |line: &str| ["Error from server", "error: "].iter().any(|word| line.starts_with(word));
                 let text = String::from_utf8_lossy(&std::mem::take(&mut unshown)).into_owned();
                 let lines = text.split_inclusive('\n').take_while(|line| !is_error(line));
-                lines.filter(|line| !is_warning_or_log(line)).for_each(screen::print);
+                let prompt = String::from_iter(lines.filter(|line| !is_warning_or_log(line)));
+                if !prompt.is_empty() {
+                    screen::print(&scrub_prompt(&prompt));
+                }
             }
         }
     }

@@ -37,8 +37,23 @@ static PATTERNS: LazyLock<Option<Patterns>> = LazyLock::new(|| {
 /// Returns the text with `(redacted)` in place of each secret. All else stays, also line breaks and quotes, so that a log can still
 /// be parsed. A second call changes nothing.
 pub fn scrub(text: &str) -> String {
+    without(secrets(text.as_bytes()), text)
+}
+
+/// Like [`scrub`], for what a credential plugin prints. The query of a link stays, because the user has to open it.
+pub(crate) fn scrub_prompt(text: &str) -> String {
+    static LINKS: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r"(?:^|\s)https?://[^\s?]+(\?\S+)").ok());
+    let mut is_query = vec![false; text.len()];
+    let links = LINKS.iter().flat_map(|links| links.captures_iter(text.as_bytes()));
+    links.filter_map(|link| link.get(1)).for_each(|query| is_query[query.range()].fill(true));
+    let mut found = secrets(text.as_bytes());
+    found.retain(|secret| is_query.get(secret.start) != Some(&true));
+    without(found, text)
+}
+
+fn without(secrets: Vec<Range<usize>>, text: &str) -> String {
     let (text, mut scrubbed, mut done) = (text.as_bytes(), Vec::with_capacity(text.len()), 0);
-    for secret in secrets(text) {
+    for secret in secrets {
         if secret.end <= done {
             continue;
         }

@@ -153,12 +153,14 @@ fn kubectl_serves_where_the_proxy_cannot() {
 }
 
 #[test]
-fn a_prompt_is_shown_and_the_private_proxy_ends_after_sigkill() {
+fn a_prompt_is_shown_without_secrets_and_the_private_proxy_ends_after_sigkill() {
     let site = Site::answering(Vec::new());
-    let mut cpgen = site.command().env("PROMPT", "Code: ").stdin(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
-    let mut prompt = [0; 6];
+    let printed = "using client_secret=hunter2222\nOpen https://sso.test/device?code=ABCD-EFGH\nPassword: ";
+    let shown = printed.replace("hunter2222", "(redacted)");
+    let mut cpgen = site.command().env("PROMPT", printed).stdin(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut prompt = vec![0; shown.len()];
     cpgen.stderr.as_mut().unwrap().read_exact(&mut prompt).unwrap();
-    assert_eq!(&prompt, b"Code: ");
+    assert_eq!(String::from_utf8_lossy(&prompt), shown);
     site.requests.recv().unwrap();
     let socket = site.folder.read("socket");
     let private_folder = Path::new(&socket).parent().unwrap();
