@@ -1,7 +1,7 @@
-//! Runs one process with a time limit.
+//! Runs one process with a time limit, or in the background.
 
 use std::io::{self, Read, Write};
-use std::process::{Command, Stdio};
+use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{Receiver, channel};
 use std::thread;
 use std::time::Duration;
@@ -25,6 +25,8 @@ pub(super) struct Call<'a> {
 /// What a process has printed.
 pub(super) struct Finished {
     pub is_success: bool,
+    /// True for the exit code of a shell whose child a signal has ended.
+    pub reports_signal: bool,
     pub stdout: String,
     pub stderr: String,
 }
@@ -33,6 +35,16 @@ impl Finished {
     /// Returns the standard output of `kubectl VERB`, or its error.
     pub(super) fn output(self, verb: &str) -> Result<String> {
         if self.is_success { Ok(self.stdout) } else { Err(Error::of_kubectl(verb, &self.stderr)) }
+    }
+}
+
+/// A process that runs until this is dropped.
+pub(super) struct Background(pub Child);
+
+impl Drop for Background {
+    fn drop(&mut self) {
+        // It may have ended by itself.
+        let _ = self.0.kill().and(self.0.wait());
     }
 }
 
@@ -53,8 +65,8 @@ pub(super) fn run(mut command: Command, call: Call) -> io::Result<Finished> {
     if status.code().is_none() {
         return Err(io::Error::other(status.to_string()));
     }
-    let is_success = status.success();
-    Ok(Finished { is_success, stdout, stderr: stderr.text(if is_success { WARNING_GRACE } else { ERROR_GRACE }) })
+    let (is_success, reports_signal) = (status.success(), matches!(status.code(), Some(129..=159)));
+    Ok(Finished { is_success, reports_signal, stdout, stderr: stderr.text(if is_success { WARNING_GRACE } else { ERROR_GRACE }) })
 }
 
 fn read_all(pipe: Option<impl Read + Send + 'static>) -> Receiver<String> {

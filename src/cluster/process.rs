@@ -1,13 +1,13 @@
 //! [`Kubectl`] by the program of that name.
 
-use std::process::{Child, Stdio};
+use std::process::Stdio;
 use std::sync::OnceLock;
 use std::time::Duration;
 
 use serde_json::{Value, json};
 
 use super::batches::{self, BURST, MOST_NAMES, MOST_OBJECTS};
-use super::child::Finished;
+use super::child::{Background, Finished};
 use super::request::plural;
 use super::scripts::Scripts;
 use super::watch::{Stream, Watches};
@@ -45,7 +45,8 @@ pub struct Process {
     /// True if kubectl leaves that path out of raw requests.
     drops_server_path: OnceLock<bool>,
     scripts: Scripts,
-    watches: Watches,
+    /// The proxy uses them too, so that the deleted Jobs outlast it.
+    pub(super) watches: Watches,
 }
 
 impl Process {
@@ -76,9 +77,13 @@ impl Process {
         Tunnel::open(self.target.command(&["port-forward", &pod, &port, "--address=127.0.0.1", &namespace]))
     }
 
-    /// Returns the output even if kubectl fails.
+    /// Returns the output even if kubectl fails, unless it was killed.
     fn ask(&self, arguments: &[&str]) -> Result<Finished> {
-        self.target.ask(arguments, "", LIMIT)
+        let finished = self.target.ask(arguments, "", LIMIT)?;
+        if finished.reports_signal {
+            return Err(Error::new(ErrorKind::Unavailable, format!("a signal has ended kubectl {}", arguments[0])));
+        }
+        Ok(finished)
     }
 
     fn run(&self, arguments: &[&str], input: String) -> Result<String> {
@@ -160,7 +165,7 @@ impl Process {
         let mut command = self.target.command(&["get", "--raw", &self.raw(path).ok()?]);
         let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().ok()?;
         let stdout = child.stdout.take()?;
-        Some(Stream { body: Box::new(|| Some(Box::new(stdout))), request: Box::new(Running(child)) })
+        Some(Stream { body: Box::new(|| Some(Box::new(stdout))), request: Box::new(Background(child)) })
     }
 
     fn run_apply(&self, namespace: &str, objects: &[&Value], mode: &ApplyMode, output: &[&str]) -> Result<String> {
@@ -175,13 +180,13 @@ impl Process {
     }
 
     /// Returns the words that begin a deletion. If kubectl asks and gets no answer, it deletes nothing and exits with 0.
-    fn deletion(&self) -> Vec<&'static str> {
-        let ask_version = || {
-            let versions: Value = self.ask(&["version", "--client", "-o", "json"]).ok()?.stdout.parse().ok()?;
-            minor_of(&versions["clientVersion"])
-        };
-        let can_ask = self.client_minor.get_or_init(ask_version).is_none_or(|minor| minor >= ASKS_FROM_MINOR);
-        ["delete"].into_iter().chain(can_ask.then_some("--interactive=false")).collect()
+    fn deletion(&self) -> Result<Vec<&'static str>> {
+        if self.client_minor.get().is_none() {
+            let versions: Value = self.ask(&["version", "--client", "-o", "json"])?.stdout.parse().unwrap_or_default();
+            self.client_minor.get_or_init(|| minor_of(&versions["clientVersion"]));
+        }
+        let can_ask = self.client_minor.get().copied().flatten().is_none_or(|minor| minor >= ASKS_FROM_MINOR);
+        Ok(["delete"].into_iter().chain(can_ask.then_some("--interactive=false")).collect())
     }
 }
 
@@ -376,7 +381,7 @@ impl Kubectl for Process {
     fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {
         let cascade = if cascade == Cascade::Orphan { "--cascade=orphan" } else { "--cascade=background" };
         let flags = [cascade, "--ignore-not-found", "--wait=false", "--force=false", "--grace-period=-1"];
-        let arguments = [&self.deletion(), &flags[..], no_dry_run()].concat();
+        let arguments = [&self.deletion()?[..], &flags[..], no_dry_run()].concat();
         names.chunks(MOST_NAMES).try_for_each(|names| self.run_for(namespace, &arguments, names).map(drop))
     }
 
@@ -385,7 +390,7 @@ impl Kubectl for Process {
         let results = at_once(seen, |object| {
             let (url, options) =
                 (self.raw(&paths::object(object))?, paths::delete_options(cascade, &object["metadata"]["uid"]));
-            self.run(&[&self.deletion(), &["--raw", &url, "-f", "-"][..]].concat(), options.to_string())
+            self.run(&[&self.deletion()?[..], &["--raw", &url, "-f", "-"][..]].concat(), options.to_string())
         });
         if let Some(error) = results.iter().filter_map(|result| result.as_ref().err()).find(|error| error.is_unserved())
         {
@@ -399,7 +404,7 @@ impl Kubectl for Process {
         let url = self.raw(&paths::object(pod))?;
         let mut options = paths::delete_options(Cascade::Background, &pod["metadata"]["uid"]);
         options["gracePeriodSeconds"] = grace.as_secs().into();
-        self.run(&[&self.deletion(), &["--raw", &url, "-f", "-"][..]].concat(), options.to_string()).map(drop)
+        self.run(&[&self.deletion()?[..], &["--raw", &url, "-f", "-"][..]].concat(), options.to_string()).map(drop)
     }
 
     fn evict(&self, namespace: &str, pod: &Value) -> Result<bool> {
@@ -440,15 +445,7 @@ fn temporary_file(content: &Value) -> Result<tempfile::TempPath> {
     written.map_err(|error| Error::new(ErrorKind::NoKubectl, format!("cannot write a temporary file: {error}")))
 }
 
-/// A kubectl that runs until this is dropped.
-struct Running(Child);
 
-impl Drop for Running {
-    fn drop(&mut self) {
-        // It may have ended by itself.
-        let _ = self.0.kill().and(self.0.wait());
-    }
-}
 
 /// Returns a kind as `kubectl api-resources` lists it: `statefulsets.apps`.
 fn full(kind: &str) -> String {

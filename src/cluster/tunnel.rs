@@ -2,11 +2,12 @@
 
 use std::io::{self, BufRead, BufReader};
 use std::net::{Ipv4Addr, TcpStream};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::sync::mpsc::{Receiver, TryRecvError, channel};
 use std::thread;
 use std::time::Duration;
 
+use super::child::Background;
 use super::{Error, ErrorKind, Result};
 
 /// How long kubectl may take until it listens.
@@ -14,7 +15,7 @@ const START: Duration = Duration::from_secs(30);
 
 /// A free local port that leads to a port of one pod, until it is dropped.
 pub(crate) struct Tunnel {
-    child: Child,
+    _kubectl: Background,
     local_port: u16,
     /// Gets kubectl's last words when the tunnel has broken.
     failure: Receiver<String>,
@@ -38,7 +39,7 @@ impl Tunnel {
             let last_line = stderr.take_while(|line| !line.contains("error creating ")).last();
             failure_sender.send(last_line.unwrap_or_default())
         });
-        let mut tunnel = Tunnel { child, local_port: 0, failure };
+        let mut tunnel = Tunnel { _kubectl: Background(child), local_port: 0, failure };
         tunnel.local_port = ports.recv_timeout(START).map_err(|_| {
             let reason = tunnel.failure.recv_timeout(Duration::from_secs(5));
             Error::of_kubectl("port-forward", reason.as_deref().unwrap_or("no answer"))
@@ -55,12 +56,7 @@ impl Tunnel {
     }
 }
 
-impl Drop for Tunnel {
-    fn drop(&mut self) {
-        // It may have ended by itself.
-        let _ = self.child.kill().and(self.child.wait());
-    }
-}
+
 
 fn lines(pipe: Option<impl io::Read>) -> impl Iterator<Item = String> {
     pipe.into_iter().flat_map(|pipe| BufReader::new(pipe).lines().map_while(io::Result::ok))

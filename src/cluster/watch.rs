@@ -14,7 +14,7 @@ use std::time::{Duration, Instant};
 use serde_json::Value;
 
 use super::{ErrorKind, ObjectRef, Query, Result, paths};
-use crate::manifest::json::text;
+use crate::manifest::json::{text, uid};
 
 /// The API server ends a watch after this time, so that none outlives a killed cpgen for long.
 const LIFETIME_SECONDS: u32 = 600;
@@ -125,9 +125,7 @@ fn deleted_job(event: &str) -> Option<Value> {
     (event["type"] == "DELETED" && event["object"]["kind"] == "Job").then(|| event["object"].take())
 }
 
-fn uid(object: &Value) -> &str {
-    text(object, "/metadata/uid")
-}
+
 
 fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)

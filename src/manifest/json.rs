@@ -21,3 +21,7 @@ pub(crate) fn unpacked(mut document: Value) -> Vec<Value> {
         _ => vec![document],
     }
 }
+
+pub(crate) fn uid(object: &Value) -> &str {
+    text(object, "/metadata/uid")
+}

@@ -8,10 +8,7 @@ use kube_verdict::text::Quantity;
 use serde_json::Value;
 
 use crate::manifest::json::text;
-
-pub fn uid(object: &Value) -> &str {
-    text(object, "/metadata/uid")
-}
+pub(crate) use crate::manifest::json::uid;
 
 /// An entry of `status.conditions`.
 #[derive(Clone, Copy)]

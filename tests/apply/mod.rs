@@ -62,10 +62,12 @@ fn without_kubectl_or_a_connection_the_error_says_so() {
 /// A kubeconfig without a current context lets the run go on, so a kill must not look like one.
 #[test]
 fn a_killed_kubectl_has_not_said_that_there_is_no_context() {
+    for (script, cause) in [("kill -KILL $$", "SIGKILL"), ("exit 130", "signal")] {
     let folder = Folder::new();
-    let run = run(&folder, Some("kill -KILL $$"), &["uninstall", "cp", "-n", "shop", "--yes"]);
-    assert!(run.code == 3 && run.stderr.contains("kubectl config") && run.stderr.contains("SIGKILL"), "{}", run.stderr);
+    let run = run(&folder, Some(script), &["uninstall", "cp", "-n", "shop", "--yes"]);
+    assert!(run.code == 3 && run.stderr.contains("kubectl config") && run.stderr.contains(cause), "{}", run.stderr);
     assert_eq!(folder.read("calls"), "config current-context\n");
+}
 }
 
 #[test]

@@ -14,7 +14,6 @@ use std::time::Duration;
 use kube_verdict::source::visible;
 use serde_json::Value;
 
-use super::watch::Watches;
 use super::{
     ApplyMode, Cascade, DryRun, ErrorKind, Exec, Kubectl, Listing, Logs, ObjectRef, Outline, Patch, Process, Query,
     Result, Server, Target, try_at_once,
@@ -47,7 +46,6 @@ struct Proxy {
     process: Process,
     api: Api,
     is_given_up: AtomicBool,
-    watches: Watches,
     _keeper: Keeper,
 }
 
@@ -60,7 +58,7 @@ pub(crate) fn connect(process: Process, host: &System) -> Box<dyn Kubectl> {
         Ok(keeper) => {
             let http = Http::new(Socket::new(keeper.socket(), host), host, process.target().is_verbose);
             let api = Api { http, discovery: Discovery::default() };
-            Box::new(Proxy { process, api, is_given_up: false.into(), watches: Watches::default(), _keeper: keeper })
+            Box::new(Proxy { process, api, is_given_up: false.into(), _keeper: keeper })
         }
         Err(error) => {
             note_failure(process.target(), &error.to_string());
@@ -203,12 +201,12 @@ impl Kubectl for Proxy {
 
     fn has_changed(&self, query: &Query, longest: Duration) -> bool {
         match self.serves() {
-            true => self.watches.has_changed(query, longest, &|path| Some(self.api.http.stream(path))),
+            true => self.process.watches.has_changed(query, longest, &|path| Some(self.api.http.stream(path))),
             false => self.process.has_changed(query, longest),
         }
     }
 
     fn deleted_job(&self, seen: &Value) -> Result<Option<Value>> {
-        self.call(|api| self.watches.deleted_job(seen, |path| api.http.text(path)), |process| process.deleted_job(seen))
+        self.call(|api| self.process.watches.deleted_job(seen, |path| api.http.text(path)), |process| process.deleted_job(seen))
     }
 }
