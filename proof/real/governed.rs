@@ -75,8 +75,7 @@ impl<'c> Governed<'c> {
 
     /// Runs shell commands as the administrator. `k` is kubectl in the namespace.
     pub fn sh(&self, commands: &str) -> Result<String> {
-        self.cluster
-            .shell(self.cluster.folder(), &format!("k() {{ kubectl -n {} \"$@\"; }}\n{commands}", self.namespace))
+        self.cluster.shell_in(&self.namespace, commands)
     }
 
     /// Starts `cpgen apply` as the user.

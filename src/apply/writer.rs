@@ -65,9 +65,17 @@ impl Writer<'_> {
         self.delete(seen, Cascade::Background, &mut |_| Ok(()))
     }
 
+    /// Returns the live objects that have the UID of one of `seen`.
+    pub fn still_there(&self, seen: &[&Value]) -> Result<Vec<Value>> {
+        let uids = BTreeSet::from_iter(seen.iter().copied().map(uid));
+        let mut live = self.kubectl.get(self.namespace, &references(seen))?;
+        live.retain(|object| uids.contains(uid(object)));
+        Ok(live)
+    }
+
     /// Returns those of `seen` that still exist, and are not being deleted.
     pub fn undeleted<'v>(&self, seen: &[&'v Value]) -> Result<Vec<&'v Value>> {
-        let live = self.kubectl.get(self.namespace, &references(seen))?;
+        let live = self.still_there(seen)?;
         let uids: BTreeSet<&str> = live.iter().filter(|object| !is_deleted(object)).map(uid).collect();
         Ok(seen.iter().copied().filter(|object| uids.contains(uid(object))).collect())
     }

@@ -4,7 +4,7 @@ use indexmap::IndexMap;
 use kube_verdict::pod::items;
 use serde_json::{Value, json};
 
-use super::resolved::{Context, DEPLOYMENT, Instance, METRICS, NamedPort};
+use super::resolved::{Context, DEPLOYMENT, Instance, METRICS, NamedPort, open_ports};
 use super::section::Mesh;
 
 /// The components whose pods pass requests on to each other, by IP.
@@ -95,8 +95,7 @@ fn declare_ports(instance: &mut Instance, ports: &[NamedPort]) {
 /// Lets the peers of each rule use the port on which the mesh delivers all traffic. The rule that opens metrics and exposed
 /// ports to everybody is left out, because it would open all other ports too.
 fn admit_tunnel(instance: &mut Instance, tunnel: u32) {
-    let metrics = instance.ports.iter().filter(|port| port.name == METRICS).map(|port| port.port);
-    let open = Vec::from_iter(instance.exposed.iter().copied().chain(metrics));
+    let open = Vec::from_iter(open_ports(instance));
     let is_open_rule = |rule: &Value| {
         rule.get("from").is_none() && items(rule, "ports").all(|port| open.iter().any(|number| port["port"] == *number))
     };

@@ -8,6 +8,7 @@ use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
 use crate::manifest::json::text;
+use crate::model::part::image;
 use crate::observe::live::{Phase, Pod, Workload};
 
 /// The components on which the others depend, each after those that it waits for.
@@ -94,6 +95,11 @@ pub fn main(pod: &Value) -> &Value {
     items(&pod["spec"], "containers").find(is_main).unwrap_or(&pod["spec"]["containers"][0])
 }
 
+/// Returns the spec of a container or an init container.
+pub fn container<'v>(pod: &'v Value, name: &str) -> Option<&'v Value> {
+    items(&pod["spec"], "containers").chain(items(&pod["spec"], "initContainers")).find(|spec| spec["name"] == name)
+}
+
 pub fn env<'v>(pod: &'v Value, variable: &str) -> Option<&'v str> {
     items(main(pod), "env").find(|entry| entry["name"] == variable)?["value"].as_str()
 }
@@ -117,7 +123,7 @@ pub fn is_watcher(object: &Value) -> bool {
 
 /// Returns the tag of the main image. Admission may have replaced it by a digest.
 pub fn image_tag(pod: &Value) -> Option<&str> {
-    Some(text(main(pod), "/image").split('@').next()?.rsplit('/').next()?.split_once(':')?.1)
+    Some(image::split(text(main(pod), "/image")).1).filter(|tag| !tag.is_empty())
 }
 
 /// Returns the tag of the main image, or else the version of the workload if the pod is known to have that.

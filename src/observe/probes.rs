@@ -1,6 +1,5 @@
 //! Whether the kubelet has ended a container because of a probe. Its event about that is no warning, so this follows from the times.
 
-use kube_verdict::pod::items;
 use serde_json::Value;
 
 use super::events::{self, DELAY_SECONDS, Warning};
@@ -12,7 +11,7 @@ const STOP_SECONDS: i64 = 240;
 
 /// Returns the seconds that the startup probe allows, if they have ended a run, and no run has started in time since.
 pub fn missed_start_limit(pod: &Value, container: Container, end: Exit) -> Option<i64> {
-    let spec = items(&pod["spec"], "containers").find(|spec| spec["name"] == container.name())?;
+    let spec = pod::container(pod, container.name())?;
     let setting = |name: &str, default: i64| Some(spec.get("startupProbe")?[name].as_i64().unwrap_or(default));
     let period = setting("periodSeconds", 10)?;
     let limit =

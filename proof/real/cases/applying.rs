@@ -40,7 +40,7 @@ pub(super) fn platform(stand: &mut Stand, namespace: &str, values: &Value) -> Re
 }
 
 fn sh(cluster: &Cluster, platform: &Platform, commands: &str) -> Result<String> {
-    cluster.shell(cluster.folder(), &format!("k() {{ kubectl -n {} \"$@\"; }}\n{commands}", platform.namespace))
+    cluster.shell_in(&platform.namespace, commands)
 }
 
 /// Install, prune, risks, a stuck pod, larger PVCs and another disk.
@@ -154,7 +154,7 @@ fn waiting(stand: &mut Stand) -> Result<String> {
     run.interrupt()?;
     run.ends(130, &["interrupted: the roll of statefulset.apps/orders-kafka is held"])?;
     ensure!(sh(cluster, &bare, "k get lease -o name")?.is_empty(), "the Lease is left");
-    Ok(format!("waited with {percent:.1} % of a core, kubectl included; Ctrl-C freed the lock"))
+    Ok(format!("waited with {percent:.1} % of a core, without its proxy; Ctrl-C freed the lock"))
 }
 
 /// A platform that the last release has rendered, and kubectl has applied, has no record.

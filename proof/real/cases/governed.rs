@@ -11,6 +11,7 @@ use super::nodes::one_controller;
 use super::planning::{PATIENT, TOPIC, intact};
 use super::strict::{self, configuration, ip, secrets, shop};
 use super::{Case, Shape, When};
+use super::gitops::RUNNER_IMAGE;
 use crate::real::build::{self, Line};
 use crate::real::client::Client;
 use crate::real::cluster::Cluster;
@@ -31,7 +32,6 @@ pub const CASES: &[Case] = &[
     strict::case("governed::life", life),
 ];
 
-const RUNNER_IMAGE: &str = "cpgen.test/cpgen:runner";
 const BROKER_UIDS: &str = "k get pods -l app.kubernetes.io/name=kafka -o jsonpath='{.items[*].metadata.uid}'";
 
 fn quick() -> Value {

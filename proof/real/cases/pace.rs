@@ -54,13 +54,15 @@ impl Bench<'_> {
     }
 }
 
+pub fn median(mut times: Vec<f64>) -> f64 {
+ times.sort_by(f64::total_cmp);
+ times[times.len() / 2]
+}
+
 /// Returns the medians of cpgen's time and the yardstick's, and their ratio.
 fn compare(round: impl Fn(usize) -> Result<(f64, f64)>) -> Result<String> {
     let (cpgen, yardstick): (Vec<f64>, Vec<f64>) = (0..ROUNDS).map(round).collect::<Result<_>>()?;
-    let [cpgen, yardstick] = [cpgen, yardstick].map(|mut times| {
-        times.sort_by(f64::total_cmp);
-        times[ROUNDS / 2]
-    });
+    let [cpgen, yardstick] = [cpgen, yardstick].map(median);
     Ok(format!("{cpgen:.2} s against {yardstick:.2} s: {:.1}", cpgen / yardstick))
 }
 

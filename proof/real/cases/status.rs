@@ -202,16 +202,13 @@ fn measure(cluster: &Cluster) -> Result<(String, usize)> {
     for _ in 0..21 {
         let begin = Instant::now();
         pipe(&mut status(cluster, &[])?, "")?;
-        own.push(begin.elapsed());
+        own.push(begin.elapsed().as_secs_f64());
         let begin = Instant::now();
         run(cluster.kubectl().args(["get", "pods,statefulsets", "-o", "json", "-n", NAMESPACE]))?;
         kubectl(cluster, "exec orders-kafka-0 -- true")?;
-        yardstick.push(begin.elapsed());
+        yardstick.push(begin.elapsed().as_secs_f64());
     }
-    let [own, yardstick] = [own, yardstick].map(|mut times| {
-        times.sort();
-        times[times.len() / 2].as_secs_f64()
-    });
+    let [own, yardstick] = [own, yardstick].map(super::pace::median);
     let said = pipe(&mut status(cluster, &["-v", "-o", "json"])?, "")?;
     let seen: Value = serde_json::from_str(&said.text)?;
     ensure!(seen["platforms"][0]["unknown"] == json!([]), "{seen:#}");

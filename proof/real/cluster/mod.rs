@@ -127,6 +127,11 @@ impl Cluster {
         run(self.command("timeout")?.args(["900", "bash", "-euo", "pipefail", "-c", commands]).current_dir(folder))
     }
 
+    /// Like [`Cluster::shell`] in the cluster's folder, where `k` is kubectl in a namespace.
+    pub fn shell_in(&self, namespace: &str, commands: &str) -> Result<String> {
+        self.shell(self.folder(), &format!("k() {{ kubectl -n {namespace} \"$@\"; }}\n{commands}"))
+    }
+
     /// Returns a program that finds `cpgen` and this cluster's `kubectl`.
     pub fn command(&self, program: &str) -> Result<Command> {
         let cpgen = std::env::var_os(BINARY).map_or(Ok(executable().into()), fs::canonicalize)?;

@@ -33,7 +33,7 @@ use super::{Error, Result, listed, shortened};
 use crate::cluster::{self, ApplyMode, Attempt, Cascade, ErrorKind, ObjectRef, Patch, references};
 use crate::manifest::runs_on_change;
 use crate::observe::history::Outcome;
-use crate::observe::live::{Job, Pvc, uid};
+use crate::observe::live::{Job, Pvc};
 use crate::observe::roll::{hold, stopped};
 use crate::plan::overlay;
 pub use replace::release_abandoned;
@@ -413,12 +413,8 @@ fn failed_deletion(session: &Session, error: Error) -> Error {
     }
 }
 
-/// Returns the live objects that have the UID of one of `seen`.
 fn still_there(session: &Session, seen: &[Value]) -> Result<Vec<Value>> {
-    let uids: BTreeSet<&str> = seen.iter().map(uid).collect();
-    let mut live = session.cluster.get(&references(&Vec::from_iter(seen)))?;
-    live.retain(|object| uids.contains(uid(object)));
-    Ok(live)
+ session.writer().still_there(&Vec::from_iter(seen))
 }
 
 /// `None` for a step that only reads, writes the record, or passes a gate for each object.

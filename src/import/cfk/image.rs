@@ -1,16 +1,13 @@
 //! Images, and the version and edition that they stand for.
 
+use crate::model::part::image::split;
 use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, Writer};
 use crate::import::platform::{Conversion, version};
 use crate::model::part::lines::Feature;
 use crate::model::part::version::{minor, platform_version};
 
-/// Returns the repository and the tag of an image, without its digest.
-fn split(image: &str) -> (&str, &str) {
-    let image = image.split('@').next().unwrap_or_default();
-    image.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unwrap_or((image, ""))
-}
+
 
 /// Returns the version in an image or a tag: 6.1.0 for `6.1.0.0`, and 7.8.0 for `7.8.0-2-ubi8.arm64`.
 fn version_of(hit: &Hit) -> Option<String> {
@@ -34,7 +31,7 @@ pub fn platform(c: &mut Conversion, image: &Hit, had_kraft: bool) {
 /// Converts the image of a component. `main` is that of the brokers.
 pub fn component(c: &mut Conversion, hit: &Hit, main: &Hit) {
     let Some(text) = hit.value() else { return };
-    let (repository, tag) = split(&text);
+    let (repository, tag, _) = split(&text);
     let is_kept = version_of(main).as_ref() == Some(&c.version.0);
     let own = version_of(hit).filter(|own| is_kept && *own != c.version.0 && platform_version(own).is_ok());
     if let Some(own) = own {

@@ -140,10 +140,16 @@ pub fn digest(text: &str) -> Result<(), FormatError> {
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 pub struct ImageReference(pub String);
 
+/// Returns the repository, the tag and the digest of an image. A part that it lacks is empty.
+pub(crate) fn split(image: &str) -> (&str, &str, &str) {
+    let (named, digest) = image.split_once('@').unwrap_or((image, ""));
+    let (repository, tag) = named.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unwrap_or((named, ""));
+    (repository, tag, digest)
+}
+
 /// Checks an [`ImageReference`].
 pub(crate) fn image_reference(text: &str) -> Result<(), FormatError> {
-    let (named, hash) = text.split_once('@').unwrap_or((text, ""));
-    let (name, version) = named.rsplit_once(':').filter(|(_, version)| !version.contains('/')).unwrap_or((named, ""));
+    let (name, version, hash) = split(text);
     let has_version = !version.is_empty() || !hash.is_empty();
     let is_pinned = !name.is_empty() && has_version && !text.ends_with([':', '@']);
     if is_pinned && repository(name).and(tag(version)).and(digest(hash)).is_ok() {

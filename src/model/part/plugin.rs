@@ -94,10 +94,9 @@ pub struct Reference(pub String);
 
 /// Checks a [`Reference`].
 pub fn reference(text: &str) -> Result<(), FormatError> {
-    let (name, digest) = text.split_once('@').unwrap_or((text, ""));
-    let (repository, tag) = name.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unwrap_or((name, ""));
+    let (repository, tag, digest) = image::split(text);
     let is_whole =
-        !repository.is_empty() && tag.len() + digest.len() > 0 && !name.ends_with(':') && !text.ends_with('@');
+        !repository.is_empty() && tag.len() + digest.len() > 0 && !text.contains(":@") && !text.ends_with('@');
     let is_right = is_whole && image::repository(repository).and(image::tag(tag)).and(image::digest(digest)).is_ok();
     let fix = "write it as in `registry.example.com/plugin:1.0`, or with `@sha256:...`";
     format(is_right, format!("`{}` is not an image with a tag or digest", excerpt(text)), fix)

@@ -49,13 +49,15 @@ pub fn clients_rule(context: &Context, components: &[&str], from: &[Value]) -> V
     json!({ "from": ([&[json!({ "podSelector": own })], from].concat()) })
 }
 
-/// Returns the rule that admits everybody to metrics and exposed ports. `None` if there are none.
+/// Iterates over the ports that everybody may use: metrics, and those that are exposed.
+pub fn open_ports(instance: &Instance) -> impl Iterator<Item = u32> {
+    let metrics = instance.ports.iter().filter(|port| port.name == METRICS).map(|port| port.port);
+    instance.exposed.iter().copied().chain(metrics)
+}
+
+/// Returns the rule that admits everybody to the [`open_ports`]. `None` if there are none.
 pub fn open_rule<'i>(instances: impl IntoIterator<Item = &'i Instance>) -> Option<Value> {
-    let open = instances.into_iter().flat_map(|instance| {
-        let metrics = instance.ports.iter().filter(|port| port.name == METRICS).map(|port| port.port);
-        instance.exposed.iter().copied().chain(metrics)
-    });
-    let open: BTreeSet<u32> = open.collect();
+    let open = BTreeSet::from_iter(instances.into_iter().flat_map(open_ports));
     (!open.is_empty()).then(|| json!({ "ports": ports(open) }))
 }
 

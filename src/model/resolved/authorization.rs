@@ -1,6 +1,7 @@
 use kube_verdict::source::{Findings, excerpt};
 
 use super::{Context, Properties};
+use crate::model::connections::maps_principals;
 
 const CLASS: &str = "authorizer.class.name";
 
@@ -91,9 +92,7 @@ pub fn check_user(context: &Context, path: &[&str], user: &str, findings: &mut F
 
 /// True if brokers make names of their own from certificates.
 fn has_other_names(context: &Context) -> bool {
-    let is_mapped = |name: &String| name.ends_with("principal.mapping.rules") || name == "principal.builder.class";
-    let kafka = &context.values.kafka;
-    !kafka.enabled || kafka.config.keys().any(is_mapped)
+    !context.values.kafka.enabled || maps_principals(&context.values.kafka)
 }
 
 /// True if a name is the subject of a certificate, in any notation.

@@ -39,7 +39,7 @@ mod volumes;
 pub use crate::passwords::holds_secret;
 pub(crate) use crate::passwords::looks_secret;
 pub use access::protect;
-pub(crate) use access::{clients_rule, open_rule, policy, ports};
+pub(crate) use access::{clients_rule, open_ports, open_rule, policy, ports};
 pub use amounts::{brokers_needed, check_resources, counts_brokers};
 pub use authorization::{
     ANONYMOUS, AUTHORIZED, Authorizer, authorize, check_user, has_authorizer, is_subject, principal,

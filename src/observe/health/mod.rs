@@ -17,6 +17,7 @@ mod findings;
 pub mod kafka;
 mod kind;
 pub(super) mod network;
+mod open_files;
 mod pods;
 pub mod quorum;
 mod racks;
@@ -162,7 +163,7 @@ pub fn diagnose(observation: &Observation) -> Health {
     let platform = &roll::platform(observation);
     let zookeeper = quorum::of_zookeeper(observation, platform, findings.of(Layer::Quorum));
     let quorum = quorum::of_controllers(observation, platform, findings.of(Layer::Quorum));
-    storage::open_files(observation, findings.of(Layer::Nodes).seen_in(files()));
+    open_files::judge(observation, findings.of(Layer::Nodes).seen_in(files()));
     let disks = storage::disks(observation, &mut findings);
     let certificates = storage::certificates(observation, findings.seen_in(files()));
     pods::judge(observation, findings.seen_in(objects()));

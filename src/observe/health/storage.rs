@@ -1,4 +1,4 @@
-//! How full the disks are, how many files are open, and when the certificates expire.
+//! How full the disks are, and when the certificates expire.
 
 use std::collections::BTreeMap;
 
@@ -110,20 +110,6 @@ pub fn disks(observation: &Observation, findings: &mut Findings) -> Vec<Disk> {
     findings.seen_in(Source::current("the API server"));
     observation.claims.iter().for_each(|claim| note_resize(observation, claim, findings));
     disks
-}
-
-/// Without a free file descriptor, whatever a server does next fails, so this comes before other problems of its pod.
-pub fn open_files(observation: &Observation, findings: &mut Findings) {
-    for pod in observation.servers() {
-        let interior = observation.interiors.get(pod::name(pod)).and_then(Fact::known);
-        let Some(files) = interior.and_then(|interior| interior.open_files) else { continue };
-        if files.are_exhausted() {
-            let problem = Problem::new(Kind::OpenFiles, pod::name(pod), "is running out of file descriptors")
-                .cause(&format!("it has {} open files and connections, and its limit is {}", files.count, files.limit))
-                .fix("Raise `LimitNOFILE` of the container runtime on its Kubernetes node, or reduce segments and connections.");
-            findings.problem(problem.next(workloads::logs(observation, pod, pod::component(pod), false)));
-        }
-    }
 }
 
 fn with_disk_error(observation: &Observation, pod: &Value, problem: Problem) -> Problem {

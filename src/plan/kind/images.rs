@@ -5,6 +5,7 @@
 
 use kube_verdict::source::Findings;
 
+use crate::model::part::image;
 use crate::model::component::{COMPONENTS, servers};
 use crate::model::resolved::{Instance, object_name};
 use crate::plan::Side;
@@ -23,7 +24,7 @@ pub(super) fn repository<'s>(state: &'s State, section: &[&str]) -> Option<&'s s
     let is_of_section =
         |instance: &&Instance| instance.name == name || section == ["kafka"] && instance.component == "kafka";
     let image = &state.platform.instances.iter().find(is_of_section)?.image;
-    Some(image.split_once('@').or_else(|| image.rsplit_once(':'))?.0)
+    Some(image::split(image).0)
 }
 
 pub(super) fn is_same(path: &[&str], side: &Side, state: &State) -> bool {

@@ -10,6 +10,7 @@ use kube_verdict::source::{Finding, Findings, counted};
 use serde_json::{Value, json};
 
 use super::{HELM_4, START, TITLE, adopt, careful, finish, overlap, settings};
+use crate::model::part::image;
 use crate::manifest::json::text;
 use crate::manifest::{Object, ObjectRef, is_workload, labels_at, selects};
 use crate::model::component::zookeeper::CLIENT_PORT;
@@ -138,7 +139,7 @@ fn check_workloads(release: &Release, target: &State) -> Result<(), Findings> {
             }
             continue;
         };
-        let line = |container: &Value| minor(text(container, "/image").split('@').next()?.rsplit_once(':')?.1);
+        let line = |container: &Value| minor(image::split(text(container, "/image")).1);
         match (line(server(old)), line(&new["spec"]["template"]["spec"]["containers"][0])) {
             (Some(old), _) if ((1, 0)..Line::OLDEST.minor()).contains(&old) && is_set => {
                 let sentence = format!("it runs version {}.{}, and cpgen begins with {}", old.0, old.1, Line::OLDEST);

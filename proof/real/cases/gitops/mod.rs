@@ -39,7 +39,7 @@ pub const CASES: &[Case] = &[
     case("gitops::start_and_end", start_and_end),
 ];
 
-const RUNNER_IMAGE: &str = "cpgen.test/cpgen:runner";
+pub const RUNNER_IMAGE: &str = "cpgen.test/cpgen:runner";
 const RUNNER_PODS: &str = "app.kubernetes.io/name=runner";
 
 /// A repository, and the cluster that follows it.
