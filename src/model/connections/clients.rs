@@ -9,7 +9,7 @@ use crate::model::component::{
 };
 use crate::model::part::secret::SecretKey;
 use crate::model::part::tls::ClientAuth;
-use crate::model::resolved::{ANONYMOUS, Identity, Instance, Security};
+use crate::model::resolved::{ANONYMOUS, Identity, Instance, Properties, Security};
 
 /// The properties that a user sets for a component: `config` and `configFromSecrets`.
 type OwnProperties<'v> = (&'v IndexMap<String, String>, &'v IndexMap<String, SecretKey>);
@@ -110,11 +110,18 @@ impl PlatformClient<'_> {
     pub fn own_property(&self, start: &str) -> Option<&String> {
         // The clients of these servers also read properties without their prefix.
         let inherits = [ksql::COMPONENT.name, rest_proxy::COMPONENT.name].contains(&self.component.name);
-        let prefixes = [self.prefix, "", "ksql.streams."].into_iter().take(if inherits { 3 } else { 1 });
-        let is_it = |name: &&String| {
-            prefixes.clone().any(|prefix| name.strip_prefix(prefix).is_some_and(|rest| rest.starts_with(start)))
+        let with_prefix = |prefix: &str| {
+            let is_in_force = |rest: &str| rest.starts_with(start) && (prefix == self.prefix || !self.is_rendered(rest));
+            self.own.0.keys().chain(self.own.1.keys()).find(|name| name.strip_prefix(prefix).is_some_and(is_in_force))
         };
-        self.own.0.keys().chain(self.own.1.keys()).find(is_it)
+        [self.prefix, "ksql.streams.", ""].into_iter().take(if inherits { 3 } else { 1 }).find_map(with_prefix)
+    }
+
+    /// True if cpgen sets a property with this client's prefix, which outranks an inherited one.
+    fn is_rendered(&self, property: &str) -> bool {
+        let mut rendered = Properties::default();
+        self.security.properties(&[""], &mut rendered);
+        rendered.get(property).is_some() || self.security.secrets(&[""]).iter().any(|(name, _)| name == property)
     }
 
     pub fn has_certificate(&self) -> bool {

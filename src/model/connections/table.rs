@@ -36,7 +36,8 @@ pub(crate) struct Connection {
 
 pub(crate) fn table(values: &Values, platform: &Platform) -> Vec<Connection> {
     let mut rows = Vec::new();
-    for clients in clients::of_components(values).chunk_by(|one, next| one.name() == next.name()) {
+    let components = clients::of_components(values);
+ for clients in components.chunk_by(|one, next| one.name() == next.name()) {
         let main = of_client(values, &clients[0]);
         rows.push(main.clone());
         for (client, row) in
@@ -52,9 +53,9 @@ pub(crate) fn table(values: &Values, platform: &Platform) -> Vec<Connection> {
         let (security, listener) = (mirror.source.security(), mirror.source.bootstrap.clone());
         let source = of_security(values, &security, security.identity("", &Default::default()));
         rows.push(Connection { client: format!("{name} (source)"), kind: "mirror", listener, ..source });
-        let is_writer = |client: &PlatformClient| client.prefix == "producer." && client.cluster == mirror.cluster();
+        let is_writer = |client: &&PlatformClient| client.prefix == "producer." && client.cluster == mirror.cluster();
         let target =
-            clients::of_components(values).into_iter().find(is_writer).map(|client| of_client(values, &client));
+            components.iter().find(is_writer).map(|client| of_client(values, client));
         rows.extend(target.map(|row| Connection { client: format!("{name} (target)"), kind: "mirror", ..row }));
     }
     for (bound, secret) in bound_users(values).zip(&platform.bindings) {
