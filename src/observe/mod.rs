@@ -41,7 +41,7 @@ use crate::manifest::is_workload;
 use certificate::Certificate;
 use dial::Dials;
 pub(crate) use fact::{Fact, Reason};
-pub(crate) use health::{Health, Verdict, diagnose};
+pub(crate) use health::{Health, HealthState, diagnose};
 use listener::{Advertised, Templates};
 use log::Log;
 use metrics::Metrics;

@@ -58,20 +58,20 @@ pub fn may_stop(pods: &[usize], platform: &Platform, waivers: Waivers) -> Verdic
     }
     let is_needed = |node: &Node| !platform.serves_nothing(node) && !(waivers.need)(node);
     let serving = Vec::from_iter(pods.iter().copied().filter(|pod| is_needed(&platform.nodes[*pod])));
-    match (Question { pods: &serving, platform, trusts_probes: waivers.unknown }).answer() {
+    match (SpareCheck { pods: &serving, platform, trusts_probes: waivers.unknown }).answer() {
         Verdict::Yes if !open.is_empty() => Verdict::Risk(open),
         verdict => verdict,
     }
 }
 
 /// Whether the others can do without pods that serve.
-struct Question<'q> {
+struct SpareCheck<'q> {
     pods: &'q [usize],
     platform: &'q Platform,
     trusts_probes: bool,
 }
 
-impl Question<'_> {
+impl SpareCheck<'_> {
     fn answer(&self) -> Verdict {
         let verdicts = [
             self.drains(),

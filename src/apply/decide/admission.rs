@@ -12,10 +12,10 @@ use kube_verdict::schema::{Minor, resources};
 use kube_verdict::yaml::Node;
 use serde_json::{Value, json};
 
-use super::checks::Findings;
+use super::checks::CheckResults;
 use super::quota::{self, Amounts, Quota};
 use crate::apply::look::inventory::{Inventory, claims_by_pod, is_workload, label, values_of};
-use crate::apply::look::trials::{Policies, Trial, Verdict};
+use crate::apply::look::trials::{Policies, Trial, Admittance};
 use crate::apply::look::{PVC, Snapshot};
 use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
@@ -154,7 +154,7 @@ fn new_claims(set: &Value, live: Option<&Value>, old_pods: &[Value], snapshot: &
 }
 
 /// `trials` has an entry for each set.
-pub fn judge(sets: &[PodSet], trials: &[Option<Trial>], policies: &Policies, findings: &mut Findings) {
+pub fn judge(sets: &[PodSet], trials: &[Option<Trial>], policies: &Policies, findings: &mut CheckResults) {
     let mut quotas = Vec::from_iter(policies.quotas.iter().map(Quota::read));
     let mut needs = Vec::new();
     for (set, trial) in sets.iter().zip(trials) {
@@ -163,11 +163,11 @@ pub fn judge(sets: &[PodSet], trials: &[Option<Trial>], policies: &Policies, fin
             continue;
         };
         let estimate = quota::as_admitted(pod, set.old_pods.first(), set.live.as_ref(), &policies.limit_ranges);
-        let mut need = quota::usage(if let Verdict::Admitted = verdict { pod } else { &estimate });
+        let mut need = quota::usage(if let Admittance::Admitted = verdict { pod } else { &estimate });
         let refusal = match verdict {
-            Verdict::Admitted => None,
-            Verdict::Refused(reason) => Some(reason.clone()),
-            Verdict::OverQuota(message) => {
+            Admittance::Admitted => None,
+            Admittance::Refused(reason) => Some(reason.clone()),
+            Admittance::OverQuota(message) => {
                 let (quota, requested) = Quota::parse_refusal(message);
                 need.extend(requested);
                 if quotas.iter().all(|known| known.name != quota.name) {
@@ -175,7 +175,7 @@ pub fn judge(sets: &[PodSet], trials: &[Option<Trial>], policies: &Policies, fin
                 }
                 None
             }
-            Verdict::Inconclusive(reason) => {
+            Admittance::Inconclusive(reason) => {
                 let rest = if policies.is_complete { " by policies other than LimitRanges and quotas" } else { "" };
                 findings.notes.push(format!("not checked: whether new pods are admitted{rest}, because {reason}"));
                 readable_refusal(pod, &estimate, policies)
@@ -188,7 +188,7 @@ pub fn judge(sets: &[PodSet], trials: &[Option<Trial>], policies: &Policies, fin
             findings
                 .objections
                 .push(Objection::about(RiskName::REFUSED_POD, &set.name().to_string(), &sentence).with_advice(ADVICE));
-        } else if !policies.is_complete && !matches!(verdict, Verdict::Inconclusive(_)) {
+        } else if !policies.is_complete && !matches!(verdict, Admittance::Inconclusive(_)) {
             findings
                 .notes
                 .push("not checked: whether all new pods together fit the quotas, which you may not list".to_owned());
@@ -218,7 +218,7 @@ fn security_refusal(pod: &Value, namespace: &Value, minor: Minor) -> Option<Stri
 }
 
 /// `needs` has what one new pod of each set takes.
-fn judge_quota(quota: &Quota, sets: &[PodSet], needs: &[Amounts], findings: &mut Findings) {
+fn judge_quota(quota: &Quota, sets: &[PodSet], needs: &[Amounts], findings: &mut CheckResults) {
     let name = format!("resourcequota/{}", quota.name);
     for (resource, &hard) in &quota.hard {
         let amount = |amounts: &Amounts| amounts.get(resource).copied().unwrap_or(0);

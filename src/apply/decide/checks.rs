@@ -67,7 +67,7 @@ pub struct StoppingPod {
 }
 
 #[derive(Default)]
-pub struct Findings {
+pub struct CheckResults {
     pub notes: Vec<String>,
     pub objections: Vec<Objection>,
 }
@@ -214,8 +214,8 @@ impl Checks {
     }
 
     /// The error is a refusal that no acceptance lifts.
-    pub fn judge(&self, facts: &Facts) -> Result<Findings> {
-        let mut findings = Findings::default();
+    pub fn judge(&self, facts: &Facts) -> Result<CheckResults> {
+        let mut findings = CheckResults::default();
         self.judge_cluster(facts, &mut findings)?;
         self.judge_requirements(facts, &mut findings)?;
         for (downgrade, level) in self.downgrades.iter().zip(facts.metadata_level.iter().cycle()) {
@@ -235,7 +235,7 @@ impl Checks {
         Ok(findings)
     }
 
-    fn judge_cluster(&self, facts: &Facts, findings: &mut Findings) -> Result<()> {
+    fn judge_cluster(&self, facts: &Facts, findings: &mut CheckResults) -> Result<()> {
         let Some(wanted) = &self.cluster else { return Ok(()) };
         let what = if is_url(wanted) { "the URL of the API server" } else { "the UID of the namespace kube-system" };
         let normal = |url: &str| url.trim_end_matches('/').trim_end_matches(":443").to_lowercase();
@@ -256,7 +256,7 @@ impl Checks {
         Ok(())
     }
 
-    fn judge_requirements(&self, facts: &Facts, findings: &mut Findings) -> Result<()> {
+    fn judge_requirements(&self, facts: &Facts, findings: &mut CheckResults) -> Result<()> {
         let all = facts.outlines.iter().flat_map(|(kind, found)| found.iter().map(move |outline| (*kind, outline)));
         let mut named: HashMap<(&str, &str), &Outline> = HashMap::new();
         for (kind, outline) in all {
@@ -291,7 +291,7 @@ impl Checks {
         objection_beyond(hazard, &self.named_losses)
     }
 
-    fn judge_stops(&self, sight: &Sight, findings: &mut Findings) {
+    fn judge_stops(&self, sight: &Sight, findings: &mut CheckResults) {
         let platform = &sight.platform;
         let stops =
             |node: &usize| sight.pod(*node).is_some_and(|pod| self.stopping.iter().any(|stopping| stopping.is(pod)));

@@ -9,7 +9,7 @@
 
 use serde_json::Value;
 
-use super::checks::Findings;
+use super::checks::CheckResults;
 use super::route::{Route, StageRun};
 use crate::apply::look::Snapshot;
 use crate::apply::look::inventory::{label, values_of};
@@ -128,7 +128,7 @@ impl Downgrade {
         })
     }
 
-    pub fn judge(&self, level: &MetadataLevel, findings: &mut Findings) -> Result<()> {
+    pub fn judge(&self, level: &MetadataLevel, findings: &mut CheckResults) -> Result<()> {
         let reason = match level {
             MetadataLevel::Known(level) => match metadata_line(*level) {
                 Some(line) if line.minor() > self.version.minor() => {

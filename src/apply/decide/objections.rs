@@ -1,7 +1,7 @@
 //! The objections to a stage. Each is measured in the cluster just before the stage, because other tools and people act too.
 //!
 //! The cluster must look like the folder before, and the change must have no risk that the plan does not know. An action can add
-//! preconditions of its own, and can take over objects that would otherwise be refused: see [`Replacements`] and [`action_objections`].
+//! preconditions of its own, and can take over objects that would otherwise be refused: see [`ReplacedObjects`] and [`action_objections`].
 
 use std::collections::BTreeSet;
 
@@ -33,12 +33,12 @@ pub struct Situation<'s> {
     pub inventory: &'s Inventory<'s>,
     /// What applying the folder of the stage would do.
     pub transition: Transition<'s>,
-    pub replacements: Replacements,
+    pub replacements: ReplacedObjects,
 }
 
 /// What the actions before `Apply` do to objects that the folder has too.
 #[derive(Default)]
-pub struct Replacements {
+pub struct ReplacedObjects {
     /// Objects of another program that belong to the platform afterwards.
     pub adopted: BTreeSet<ObjectRef>,
     /// Workloads that are deleted without their pods, and made again.
@@ -47,7 +47,7 @@ pub struct Replacements {
     pub deleted: BTreeSet<ObjectRef>,
 }
 
-impl Replacements {
+impl ReplacedObjects {
     pub fn contains(&self, name: &ObjectRef) -> bool {
         self.orphaned.contains(name) || self.deleted.contains(name)
     }
@@ -57,7 +57,7 @@ impl<'s> Situation<'s> {
     pub fn new(stage: &'s StageRun, inventory: &'s Inventory) -> Situation<'s> {
         let transition = inventory.compare(stage.previous(), stage.wanted());
         let refused: BTreeSet<ObjectRef> = refused(&transition).collect();
-        let mut replacements = Replacements::default();
+        let mut replacements = ReplacedObjects::default();
         // An earlier run may have replaced them already.
         let is_foreign = |name: &&ObjectRef| inventory.is_foreign(name);
         for action in stage.edge.actions.iter().take_while(|action| !matches!(action, Action::Apply { .. })) {

@@ -12,7 +12,7 @@ use kafka_verdict::properties::read;
 use kafka_verdict::property::Version;
 use serde_json::Value;
 
-use super::checks::Findings;
+use super::checks::CheckResults;
 use super::downgrade::version;
 use crate::apply::look::Snapshot;
 use crate::apply::look::inventory::values_of;
@@ -64,7 +64,7 @@ pub fn lowerings(wanted: &[Object], restarted: &[ObjectRef], snapshot: &Snapshot
 }
 
 impl Lowering {
-    pub fn judge(&self, brokers: &[BrokerProtocol], findings: &mut Findings) -> Result<()> {
+    pub fn judge(&self, brokers: &[BrokerProtocol], findings: &mut CheckResults) -> Result<()> {
         let silent = Vec::from_iter(brokers.iter().filter_map(|broker| Some((&broker.pod, broker.properties.why()?))));
         let label = if silent.iter().all(|(_, reason)| reason.is_ruled_out()) {
             "not checked:"

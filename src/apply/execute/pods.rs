@@ -51,7 +51,7 @@ pub struct Stopper<'s> {
 }
 
 #[derive(Default)]
-pub struct Outcome {
+pub struct Stops {
     pub stopped: Vec<usize>,
     /// Why the other nodes have not stopped.
     pub obstacle: String,
@@ -94,8 +94,8 @@ impl<'s> Stopper<'s> {
         sight: &Sight,
         needs_hooks: bool,
         is_stale: &dyn Fn() -> bool,
-    ) -> Result<Outcome> {
-        let (mut outcome, mut hooks) = (Outcome::default(), Vec::new());
+    ) -> Result<Stops> {
+        let (mut outcome, mut hooks) = (Stops::default(), Vec::new());
         for &node in nodes {
             let (Some(pod), Some(set)) = (sight.pod(node), sight.workload(node)) else { continue };
             let is_first = outcome.stopped.is_empty();

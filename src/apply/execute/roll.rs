@@ -15,7 +15,7 @@ use super::headway::Headway;
 use super::hopeless::{Suspects, gave_up};
 use super::pods::{Stopper, pods_by_selector};
 use super::preconditions::JobSuccess;
-use super::wait::{FOLLOW, Look, RAREST, Turn, Waiter, short};
+use super::wait::{FOLLOW, Look, RAREST, Poll, Waiter, short};
 use super::{mark, stall};
 use crate::apply::approval::Approval;
 use crate::apply::decide::Checks;
@@ -80,7 +80,7 @@ pub struct Rolling<'r, 'w, 'a> {
     stopper: Stopper<'r>,
     roll: Roll,
     goal: Goal,
-    progress: Progress,
+    progress: RollProgress,
     awaited: Vec<Awaited>,
     /// The UID of the pod for which the plan's Job has just passed.
     vetted: Option<(String, JobSuccess)>,
@@ -90,7 +90,7 @@ pub struct Rolling<'r, 'w, 'a> {
 }
 
 #[derive(Default)]
-struct Progress {
+struct RollProgress {
     headway: Headway,
     /// It grows with each progress.
     steps: u64,
@@ -141,7 +141,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
     }
 
     /// Returns the time until the next turn, or `None` at the end.
-    fn take_turn(&mut self, turn: Turn, gates: &mut dyn Gates) -> Result<Option<Duration>> {
+    fn take_turn(&mut self, turn: Poll, gates: &mut dyn Gates) -> Result<Option<Duration>> {
         let session @ Session { cluster, options, .. } = self.waiter.session;
         let stalled = turn.waited - self.progress.last_step;
         let has_waited = |time: Duration| stalled >= time.min(options.idle_timeout / 2);
@@ -221,7 +221,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
     }
 
     /// Fails if a fact has been unknown for too long.
-    fn limit_unknown(&mut self, turn: Turn) -> Result<()> {
+    fn limit_unknown(&mut self, turn: Poll) -> Result<()> {
         if self.pause.as_ref().is_none_or(|pause| pause.obstacle != Obstacle::Unknown) {
             self.progress.unknown_since = None;
         } else if turn.waited >= *self.progress.unknown_since.get_or_insert(turn.waited) + PATIENCE {
@@ -253,7 +253,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         Ok(Some(sight))
     }
 
-    fn decide(&mut self, sight: &Sight, turn: Turn, is_overdue: bool) -> roller::Turn {
+    fn decide(&mut self, sight: &Sight, turn: Poll, is_overdue: bool) -> roller::Turn {
         self.goal = self.targets.goal(sight, &self.roll, self.stopper.may_delete());
         (self.goal.is_overdue, self.goal.has_way_back) = (is_overdue, self.waiter.way_back.is_some());
         self.goal.batch = self.batch_size(sight);
@@ -389,7 +389,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
     }
 
     /// Finds out what the unready pods of a StatefulSet do. It fails if admission refuses them.
-    fn explain(&mut self, set: &Value, turn: Turn) -> Result<()> {
+    fn explain(&mut self, set: &Value, turn: Poll) -> Result<()> {
         let cluster = &self.waiter.session.cluster;
         let pods = pods_by_selector(cluster, set)?;
         let advance = self.progress.headway.measure_objects(cluster, &[set], &pods, turn.waited).pop().flatten();
@@ -409,7 +409,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
     }
 
     fn show(&self, is_complete: bool) {
-        let Progress { done, total, estimate, .. } = &self.progress;
+        let RollProgress { done, total, estimate, .. } = &self.progress;
         if *total == 0 || is_complete && self.roll.batches == 0 {
             return;
         }

@@ -48,7 +48,7 @@ pub enum Look {
 
 /// What a look is asked for.
 #[derive(Clone, Copy)]
-pub struct Turn {
+pub struct Poll {
     /// The time since the wait began.
     pub waited: Duration,
     /// True if it shall say why there is no progress.
@@ -65,7 +65,7 @@ pub struct Waiter<'w> {
 
 impl Waiter<'_> {
     /// Looks until something is complete. It fails when nothing has changed for a long time.
-    pub fn until(&self, watched: Option<&Query>, look: impl FnMut(Turn) -> Result<Look>) -> Result<()> {
+    pub fn until(&self, watched: Option<&Query>, look: impl FnMut(Poll) -> Result<Look>) -> Result<()> {
         let options = self.session.options;
         let (seconds, repeat) = (options.idle_timeout.as_secs(), options.repeat());
         match self.is_complete_in_time(watched, look)? {
@@ -80,7 +80,7 @@ impl Waiter<'_> {
     pub fn is_complete_in_time(
         &self,
         watched: Option<&Query>,
-        mut look: impl FnMut(Turn) -> Result<Look>,
+        mut look: impl FnMut(Poll) -> Result<Look>,
     ) -> Result<bool> {
         let (host, timeout) = (self.session.host, self.session.options.idle_timeout);
         let (begin, patience) = (host.now(), self.session.patience());
@@ -91,7 +91,7 @@ impl Waiter<'_> {
         let result = loop {
             let now = host.now();
             let is_late = known.is_some() && now.saturating_sub(changed) >= timeout;
-            let turn = Turn { waited: now - begin, explains: is_late || now >= explanation };
+            let turn = Poll { waited: now - begin, explains: is_late || now >= explanation };
             if turn.explains {
                 interval = RAREST.min(interval * 2);
                 explanation = now + interval;
@@ -160,7 +160,7 @@ impl Waiter<'_> {
         let kinds: BTreeSet<String> = names.iter().map(ObjectRef::resource).collect();
         let watched = cluster.query(&kinds.iter().map(String::as_str).collect::<Vec<_>>());
         let mut reasons: HashMap<ObjectRef, (u64, String)> = HashMap::new();
-        let mut logs: HashMap<ObjectRef, Log> = HashMap::new();
+        let mut logs: HashMap<ObjectRef, PrintedLog> = HashMap::new();
         // What is complete stays so: a pod that a later fault restarts does not belong to this change.
         let (mut open, mut headway) = (names.to_vec(), Headway::default());
         let jobs = names.iter().filter(|name| name.is_job()).count() as u64;
@@ -200,7 +200,7 @@ impl Waiter<'_> {
                 }
             }
             // The log of a Job says more than its pod.
-            let has_log = |name: &ObjectRef| logs.get(name).is_some_and(|log: &Log| log.lines > 0);
+            let has_log = |name: &ObjectRef| logs.get(name).is_some_and(|log: &PrintedLog| log.lines > 0);
             let is_stuck = |(name, _, rollout): &&(ObjectRef, &Value, Rollout)| {
                 rollout.has_failed || turn.explains && !rollout.is_complete && !has_log(name)
             };
@@ -322,7 +322,7 @@ impl Waiter<'_> {
     }
 
     /// Prints the new lines of a Job's pods. Between two reads, a pod may fail, and others may come and fail too.
-    fn follow(&self, job: &Value, log: &mut Log) {
+    fn follow(&self, job: &Value, log: &mut PrintedLog) {
         // Kubernetes starts another pod only after a failure or a disruption.
         let status = job["status"].to_string();
         if log.status != status {
@@ -345,7 +345,7 @@ impl Waiter<'_> {
     }
 
     /// Prints what the last pod of `log` has written since it was read.
-    fn print_new_lines(&self, log: &mut Log) {
+    fn print_new_lines(&self, log: &mut PrintedLog) {
         let Some(pod) = log.pods.last() else { return };
         let cluster = &self.session.cluster;
         let text =
@@ -375,7 +375,7 @@ impl Waiter<'_> {
 
 /// What has been printed of a Job's log.
 #[derive(Default)]
-struct Log {
+struct PrintedLog {
     /// The names of its pods, the oldest first.
     pods: Vec<String>,
     /// The status of the Job when its pods were listed.
@@ -388,7 +388,7 @@ struct Log {
 }
 
 /// Returns the result of a look without a watch, at `open` objects. The longer it takes, the less often it looks.
-pub fn polled(open: usize, turn: Turn) -> Look {
+pub fn polled(open: usize, turn: Poll) -> Look {
     if open == 0 {
         Look::Complete
     } else {

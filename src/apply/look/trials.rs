@@ -34,10 +34,10 @@ pub fn is_final_refusal(message: &str) -> bool {
 pub struct Trial {
     /// The pod as admission has left it, or else as it was sent.
     pub pod: Value,
-    pub verdict: Verdict,
+    pub verdict: Admittance,
 }
 
-pub enum Verdict {
+pub enum Admittance {
     Admitted,
     /// Only a quota refuses it. That quota still counts the pod that it replaces.
     OverQuota(String),
@@ -86,17 +86,17 @@ impl Connection<'_> {
         let says = |words: &[&str]| words.iter().any(|word| message.contains(word));
         let reason = message.split_once(" is forbidden: ").map_or(&*message, |(_, reason)| reason).to_owned();
         let verdict = if says(&[NO_RIGHT]) {
-            Verdict::Inconclusive(
+            Admittance::Inconclusive(
                 "you may not create pods; cpgen's docs/reference/permissions.md has the right".to_owned(),
             )
         } else if says(&[OVER_QUOTA]) {
-            Verdict::OverQuota(reason)
+            Admittance::OverQuota(reason)
         } else if says(&MISSING) {
-            Verdict::Inconclusive(reason)
+            Admittance::Inconclusive(reason)
         } else if says(&OF_KUBERNETES) || says(&[DEAD_WEBHOOK]) || self.admits_other_pod(set, &pod)? {
-            Verdict::Refused(reason)
+            Admittance::Refused(reason)
         } else {
-            Verdict::Inconclusive(format!("a policy may refuse only your pods, or only dry runs: {reason}"))
+            Admittance::Inconclusive(format!("a policy may refuse only your pods, or only dry runs: {reason}"))
         };
         Ok(Trial { pod, verdict })
     }
@@ -126,7 +126,7 @@ impl Connection<'_> {
 }
 
 /// OpenShift admits a pod by the SCCs of its ServiceAccount or of its creator, and a controller has none of its own.
-fn verdict_on_admitted(admitted: &Value, set: &PodSet) -> Verdict {
+fn verdict_on_admitted(admitted: &Value, set: &PodSet) -> Admittance {
     let scc = &admitted["metadata"]["annotations"][SCC];
     let proves_right = |running: &Value| {
         running["metadata"]["annotations"][SCC] == *scc
@@ -134,11 +134,11 @@ fn verdict_on_admitted(admitted: &Value, set: &PodSet) -> Verdict {
     };
     match scc.as_str() {
         Some(name) if !SCCS_OF_EVERYBODY.contains(&name) && !set.old_pods.iter().any(proves_right) => {
-            Verdict::Inconclusive(format!(
+            Admittance::Inconclusive(format!(
                 "OpenShift has admitted your pod by the SCC {name}, which its ServiceAccount may lack"
             ))
         }
-        _ => Verdict::Admitted,
+        _ => Admittance::Admitted,
     }
 }
 

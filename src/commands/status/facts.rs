@@ -7,9 +7,9 @@ use kube_verdict::source::counted;
 use crate::observe::health::applications::Traffic;
 use crate::observe::health::clients::{Mirror, Tally};
 use crate::observe::health::kafka::{Kafka, Setting};
-use crate::observe::health::quorum::Quorum;
+use crate::observe::health::quorum::QuorumState;
 use crate::observe::health::storage::Disk;
-use crate::observe::health::{Watch, listed};
+use crate::observe::health::{WatcherState, listed};
 use crate::observe::source::span;
 use crate::observe::{Fact, Health};
 
@@ -84,7 +84,7 @@ fn named(names: &[String], state: &str) -> String {
     if names.is_empty() { format!("none {state}") } else { format!("{} {state}: {}", names.len(), listed(names)) }
 }
 
-fn quorum(quorum: &Quorum) -> String {
+fn quorum(quorum: &QuorumState) -> String {
     let leader = quorum.leader.as_ref().map_or("no leader".to_owned(), |pod| format!("{pod} leads"));
     let lag = quorum.lag.map(|lag| format!("; lag {}", counted(lag, "record"))).unwrap_or_default();
     format!("{leader}; {} of {} run{lag}", quorum.running, quorum.members)
@@ -134,7 +134,7 @@ fn clients(traffic: &Traffic) -> Vec<(&'static str, String)> {
     lines
 }
 
-fn watcher(watch: &Watch) -> String {
+fn watcher(watch: &WatcherState) -> String {
     let passwords = watch.password_seconds.map(|seconds| format!("; tries passwords every {}", span(seconds)));
     format!("inspected Kafka {} ago{}", span(watch.age_seconds), passwords.unwrap_or_default())
 }

@@ -13,7 +13,7 @@ use super::running::Reader;
 use super::{Failure, Output};
 use crate::cli::{Status, StatusFormat};
 use crate::cluster::{self, Aim, ErrorKind, Process, Target};
-use crate::observe::{self, Depth, Health, Scope, Verdict};
+use crate::observe::{self, Depth, Health, Scope, HealthState};
 
 /// The version of the JSON. New fields do not change it.
 const FORMAT: u32 = 1;
@@ -58,13 +58,13 @@ pub fn run(args: &Status, output: &mut Output) -> Result<(), Failure> {
     };
     output.text = text.into_bytes();
     output.verdict = match verdict {
-        Verdict::Healthy if args.wait && !platforms.iter().all(|platform| platform.is_settled) => {
+        HealthState::Healthy if args.wait && !platforms.iter().all(|platform| platform.is_settled) => {
             output.messages.push_str("error: the time is up, but a rolling update or a Job is still running\n");
             1
         }
-        Verdict::Healthy => 0,
-        Verdict::Unhealthy => 1,
-        Verdict::Unknown => 3,
+        HealthState::Healthy => 0,
+        HealthState::Unhealthy => 1,
+        HealthState::Unknown => 3,
     };
     Ok(())
 }

@@ -5,7 +5,7 @@ use kube_verdict::source::visible;
 use super::facts::{self, bytes};
 use crate::observe::health::kafka::Broker;
 use crate::observe::health::{Gap, Problem};
-use crate::observe::{Fact, Health, Verdict};
+use crate::observe::{Fact, Health, HealthState};
 
 const WIDTH: usize = 80;
 /// The width of the names of facts.
@@ -29,9 +29,9 @@ struct Screen {
 pub fn draw(health: &Health, has_colour: bool) -> String {
     let mut screen = Screen { text: String::new(), has_colour };
     let colour = match health.verdict {
-        Verdict::Healthy => GREEN,
-        Verdict::Unknown => YELLOW,
-        Verdict::Unhealthy => RED,
+        HealthState::Healthy => GREEN,
+        HealthState::Unknown => YELLOW,
+        HealthState::Unhealthy => RED,
     };
     screen.paragraph(
         &format!("{}: ", health.verdict.word()),

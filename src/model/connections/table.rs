@@ -19,7 +19,7 @@ const ELSEWHERE: &str = "not managed here";
 
 /// One way of one client into Kafka. Secrets are `SECRET/KEY`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-pub(crate) struct Connection {
+pub(crate) struct ConnectionRow {
     pub client: String,
     /// `component`, `job`, `mirror`, `binding` or `user`.
     pub kind: &'static str,
@@ -34,7 +34,7 @@ pub(crate) struct Connection {
     pub problem: Option<String>,
 }
 
-pub(crate) fn table(values: &Values, platform: &Platform) -> Vec<Connection> {
+pub(crate) fn table(values: &Values, platform: &Platform) -> Vec<ConnectionRow> {
     let mut rows = Vec::new();
     let components = clients::of_components(values);
  for clients in components.chunk_by(|one, next| one.name() == next.name()) {
@@ -43,27 +43,27 @@ pub(crate) fn table(values: &Values, platform: &Platform) -> Vec<Connection> {
         for (client, row) in
             clients.iter().map(|client| (client, of_client(values, client))).filter(|(_, row)| *row != main)
         {
-            rows.push(Connection { client: format!("{} ({}*)", row.client, client.prefix), ..row });
+            rows.push(ConnectionRow { client: format!("{} ({}*)", row.client, client.prefix), ..row });
         }
     }
     let job = of_client(values, &clients::of_programs(values));
     let names = clients::programs(&platform.instances).map(|instance| instance.name.as_str()).chain(["Jobs of plans"]);
-    rows.extend(names.map(|name| Connection { client: name.to_owned(), kind: "job", ..job.clone() }));
+    rows.extend(names.map(|name| ConnectionRow { client: name.to_owned(), kind: "job", ..job.clone() }));
     for (name, mirror) in values.mirrors.iter().filter(|(_, mirror)| mirror.is_running()) {
         let (security, listener) = (mirror.source.security(), mirror.source.bootstrap.clone());
         let source = of_security(values, &security, security.identity("", &Default::default()));
-        rows.push(Connection { client: format!("{name} (source)"), kind: "mirror", listener, ..source });
+        rows.push(ConnectionRow { client: format!("{name} (source)"), kind: "mirror", listener, ..source });
         let is_writer = |client: &&PlatformClient| client.prefix == "producer." && client.cluster == mirror.cluster();
         let target =
             components.iter().find(is_writer).map(|client| of_client(values, client));
-        rows.extend(target.map(|row| Connection { client: format!("{name} (target)"), kind: "mirror", ..row }));
+        rows.extend(target.map(|row| ConnectionRow { client: format!("{name} (target)"), kind: "mirror", ..row }));
     }
     for (bound, secret) in bound_users(values).zip(&platform.bindings) {
         let row =
             bound.listener(values).and_then(|listener| on_listener(values, &listener, bound.name, Some(bound.user)));
         let client =
             secret.as_ref().map_or(bound.name.to_owned(), |secret| format!("{}/{}", secret.namespace, secret.name));
-        rows.push(Connection { client, kind: "binding", problem: secret.clone().err(), ..row.unwrap_or_default() });
+        rows.push(ConnectionRow { client, kind: "binding", problem: secret.clone().err(), ..row.unwrap_or_default() });
     }
     let declared = values.all_users().filter(|(.., user)| !user.is_absent()).map(|(_, name, user)| (name, Some(user)));
     let others = super_users(values).chain([ANONYMOUS]).map(|name| (name, None));
@@ -86,7 +86,7 @@ fn super_users(values: &Values) -> impl Iterator<Item = &str> {
 }
 
 /// Returns what the settings of a client say by themselves.
-fn of_security(values: &Values, security: &Security, identity: Option<Identity>) -> Connection {
+fn of_security(values: &Values, security: &Security, identity: Option<Identity>) -> ConnectionRow {
     let mechanism = security.sasl.as_ref().map(|(mechanism, _)| mechanism.name());
     let mechanism = mechanism.or(security.custom.as_ref().map(|custom| custom.mechanism.as_str()));
     let is_created =
@@ -99,7 +99,7 @@ fn of_security(values: &Values, security: &Security, identity: Option<Identity>)
         (None, Some(Identity::Certificate(at))) => format!("subject of {}", shown(at)),
         (None, None) => principal(ANONYMOUS),
     };
-    Connection {
+    ConnectionRow {
         protocol: security.protocol().to_owned(),
         trust: security
             .tls
@@ -108,14 +108,14 @@ fn of_security(values: &Values, security: &Security, identity: Option<Identity>)
         login: mechanism.unwrap_or(if identity.is_some() { "certificate" } else { NONE }).to_owned(),
         principal,
         rights: vec![ELSEWHERE.to_owned()],
-        ..Connection::default()
+        ..ConnectionRow::default()
     }
 }
 
-fn of_client(values: &Values, client: &PlatformClient) -> Connection {
+fn of_client(values: &Values, client: &PlatformClient) -> ConnectionRow {
     let is_anonymous = client.is_anonymous(values);
     let identity = client.identity().filter(|_| !is_anonymous);
-    let mut row = Connection {
+    let mut row = ConnectionRow {
         client: client.name(),
         kind: "component",
         problem: client.problem(values).map(|problem| format!("it {}", problem.predicate)),
@@ -174,17 +174,17 @@ fn rights(values: &Values, name: &str, user: Option<&User>) -> Vec<String> {
     rights
 }
 
-fn without_listener(values: &Values, name: &str, user: Option<&User>) -> Connection {
-    Connection {
+fn without_listener(values: &Values, name: &str, user: Option<&User>) -> ConnectionRow {
+    ConnectionRow {
         client: name.to_owned(),
         kind: "user",
         principal: principal(name),
         rights: rights(values, name, user),
-        ..Connection::default()
+        ..ConnectionRow::default()
     }
 }
 
-fn on_listener(values: &Values, listener: &BrokerListener, name: &str, user: Option<&User>) -> Option<Connection> {
+fn on_listener(values: &Values, listener: &BrokerListener, name: &str, user: Option<&User>) -> Option<ConnectionRow> {
     let certificate = if listener.needs_certificate() { " and any certificate" } else { "" };
     let login = match listener.login(name, user.and_then(User::mechanism))? {
         Login::Anonymous => NONE.to_owned(),
@@ -201,7 +201,7 @@ fn on_listener(values: &Values, listener: &BrokerListener, name: &str, user: Opt
         Some(tls) => shown(&SecretKey::of(&tls.secret, tls.trust_key())),
     };
     let protocol = listener.settings.exposed_protocol().to_owned();
-    Some(Connection {
+    Some(ConnectionRow {
         listener: listener.name.to_owned(),
         protocol,
         trust,
@@ -210,10 +210,10 @@ fn on_listener(values: &Values, listener: &BrokerListener, name: &str, user: Opt
     })
 }
 
-fn of_user(values: &Values, name: &str, user: Option<&User>) -> Vec<Connection> {
+fn of_user(values: &Values, name: &str, user: Option<&User>) -> Vec<ConnectionRow> {
     if name == "*" || !values.kafka.enabled {
         return Vec::from_iter(
-            user.map(|_| Connection { listener: "any".to_owned(), ..without_listener(values, name, user) }),
+            user.map(|_| ConnectionRow { listener: "any".to_owned(), ..without_listener(values, name, user) }),
         );
     }
     // Whoever reaches an open listener of the brokers gets in there too.
@@ -222,7 +222,7 @@ fn of_user(values: &Values, name: &str, user: Option<&User>) -> Vec<Connection> 
     let mut rows = Vec::from_iter(usable.filter_map(|listener| on_listener(values, &listener, name, user)));
     if rows.is_empty() && user.is_some() && name != ANONYMOUS {
         let problem = Some("no listener for applications takes its login".to_owned());
-        rows.push(Connection { problem, ..without_listener(values, name, user) });
+        rows.push(ConnectionRow { problem, ..without_listener(values, name, user) });
     }
     rows
 }

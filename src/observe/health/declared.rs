@@ -56,17 +56,17 @@ pub fn judge(observation: &Observation, inspections: &BTreeMap<String, Fact<Insp
 /// How old the facts of the watchers are.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Watch {
+pub struct WatcherState {
     /// That of the oldest inspection.
     pub age_seconds: u64,
     /// How often they try an unchanged password.
     pub password_seconds: Option<u64>,
 }
 
-impl Watch {
-    pub(super) fn new(inspections: &BTreeMap<String, Fact<Inspection>>) -> Option<Watch> {
+impl WatcherState {
+    pub(super) fn new(inspections: &BTreeMap<String, Fact<Inspection>>) -> Option<WatcherState> {
         let oldest = inspections.values().filter_map(Fact::known).max_by_key(|inspection| inspection.age_seconds)?;
-        Some(Watch { age_seconds: oldest.age_seconds, password_seconds: oldest.password_seconds })
+        Some(WatcherState { age_seconds: oldest.age_seconds, password_seconds: oldest.password_seconds })
     }
 }
 

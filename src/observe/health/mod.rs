@@ -40,7 +40,7 @@ use super::owner::{self, Owner};
 use super::source::Source;
 use super::{Fact, Observation, pod, roll};
 use crate::roller::Hazard;
-pub use declared::Watch;
+pub use declared::WatcherState;
 pub use drift::Drift;
 pub use findings::{Findings, Gap, Problem};
 pub use kind::{Kind, Layer};
@@ -52,7 +52,7 @@ const BEYOND: [&str; 4] = ["nodes", "PVs", "admission", "clients outside"];
 /// In the order in which the verdict on one platform decides that on several.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Verdict {
+pub enum HealthState {
     Healthy,
     Unknown,
     Unhealthy,
@@ -65,7 +65,7 @@ pub struct Health {
     pub name: String,
     pub namespace: String,
     #[serde(rename = "health")]
-    pub verdict: Verdict,
+    pub verdict: HealthState,
     /// False while pods are replaced or a Job runs.
     #[serde(rename = "settled")]
     pub is_settled: bool,
@@ -73,14 +73,14 @@ pub struct Health {
     pub findings: Findings,
     pub components: Vec<workloads::Component>,
     pub jobs: Fact<workloads::Jobs>,
-    pub quorum: Option<Fact<quorum::Quorum>>,
-    pub zookeeper: Option<Fact<quorum::Quorum>>,
+    pub quorum: Option<Fact<quorum::QuorumState>>,
+    pub zookeeper: Option<Fact<quorum::QuorumState>>,
     pub kafka: Option<kafka::Kafka>,
     pub clients: Option<applications::Traffic>,
     pub disks: Vec<storage::Disk>,
     /// The brokers whose disks are neither measured nor estimated.
     pub unmeasured_disks: Vec<String>,
-    pub watcher: Option<Watch>,
+    pub watcher: Option<WatcherState>,
     pub certificates: Vec<storage::Certificate>,
     pub connectors: Option<Fact<clients::Tally>>,
     pub queries: Option<Fact<clients::Tally>>,
@@ -123,12 +123,12 @@ impl Health {
     }
 }
 
-impl Verdict {
+impl HealthState {
     pub fn word(self) -> &'static str {
         match self {
-            Verdict::Healthy => "healthy",
-            Verdict::Unknown => "unknown",
-            Verdict::Unhealthy => "not healthy",
+            HealthState::Healthy => "healthy",
+            HealthState::Unknown => "unknown",
+            HealthState::Unhealthy => "not healthy",
         }
     }
 }
@@ -200,9 +200,9 @@ pub fn diagnose(observation: &Observation) -> Health {
     findings.warnings.sort_by_key(|warning| warning.layer);
     let managers = BTreeSet::from_iter(observation.workloads().flat_map(owner::managers));
     let verdict = match (findings.problems.is_empty(), findings.unknown.is_empty()) {
-        (false, _) => Verdict::Unhealthy,
-        (true, false) => Verdict::Unknown,
-        (true, true) => Verdict::Healthy,
+        (false, _) => HealthState::Unhealthy,
+        (true, false) => HealthState::Unknown,
+        (true, true) => HealthState::Healthy,
     };
     Health {
         name: observation.platform.clone(),
@@ -217,7 +217,7 @@ pub fn diagnose(observation: &Observation) -> Health {
         zookeeper,
         kafka,
         unmeasured_disks: storage::unmeasured(observation, &disks),
-        watcher: observation.surroundings.as_ref().and_then(|around| Watch::new(&around.inspections)),
+        watcher: observation.surroundings.as_ref().and_then(|around| WatcherState::new(&around.inspections)),
         disks,
         certificates,
         connectors,

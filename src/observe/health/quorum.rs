@@ -12,7 +12,7 @@ use crate::roller::Quorum::{Kraft, ZooKeeper};
 use crate::roller::{Leadership, Node, Platform, Pulse, Vote};
 
 #[derive(Debug, Serialize)]
-pub struct Quorum {
+pub struct QuorumState {
     /// The pod that leads.
     pub leader: Option<String>,
     /// The members that run.
@@ -36,7 +36,7 @@ fn count(observation: &Observation, node: &Node, series: &str) -> Option<u64> {
     observation.readings.get(&node.name)?.known()?.count(series)
 }
 
-pub fn of_zookeeper(observation: &Observation, platform: &Platform, findings: &mut Findings) -> Option<Fact<Quorum>> {
+pub fn of_zookeeper(observation: &Observation, platform: &Platform, findings: &mut Findings) -> Option<Fact<QuorumState>> {
     let ensemble = Electorate {
         subject: "ZooKeeper",
         noun: "servers",
@@ -48,7 +48,7 @@ pub fn of_zookeeper(observation: &Observation, platform: &Platform, findings: &m
 }
 
 /// Returns the KRaft quorum, or the broker that is the controller of a cluster with ZooKeeper.
-pub fn of_controllers(observation: &Observation, platform: &Platform, findings: &mut Findings) -> Option<Fact<Quorum>> {
+pub fn of_controllers(observation: &Observation, platform: &Platform, findings: &mut Findings) -> Option<Fact<QuorumState>> {
     let kraft = Electorate {
         subject: "quorum",
         noun: "controllers",
@@ -102,7 +102,7 @@ fn describe(
     platform: &Platform,
     electorate: &Electorate,
     findings: &mut Findings,
-) -> Fact<Quorum> {
+) -> Fact<QuorumState> {
     const EXTERNAL: &str = "it is outside the platform";
     if let Some(reason) = observation.unread.get(POD) {
         return Fact::Unknown(reason.clone());
@@ -155,7 +155,7 @@ fn describe(
     let offset = |node: &Node| count(observation, node, RAFT_OFFSET).or(count(observation, node, ZOOKEEPER_OFFSET));
     let slowest = running.iter().filter_map(|node| offset(node)).min();
     let lag = leader.and_then(offset).zip(slowest).map(|(newest, slowest)| newest.saturating_sub(slowest));
-    Fact::Known(Quorum {
+    Fact::Known(QuorumState {
         leader: leader.map(|node| node.name.clone()),
         running: running.len(),
         members: members.len(),

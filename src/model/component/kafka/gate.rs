@@ -46,7 +46,7 @@ pub fn add(context: &Context, pool: &Pool, instance: &mut Instance, live: &mut F
         }
     }
     if context.facts.cluster.has_named_pools() {
-        let Turn { number, turns, quiet_seconds } = turn(context, pool);
+        let PoolTurn { number, turns, quiet_seconds } = turn(context, pool);
         live.text("turn", format!("{number} {turns} {quiet_seconds}\n"));
     }
     if pool.name.is_some() && notice.is_none() {
@@ -94,7 +94,7 @@ fn shutdown_notice(context: &Context, pool: &Pool) -> Option<Seconds> {
     }
 }
 
-struct Turn {
+struct PoolTurn {
     number: usize,
     turns: u32,
     /// How long the cluster must have been healthy.
@@ -105,7 +105,7 @@ struct Turn {
 ///
 /// The pods of `kafka` itself cannot wait long, because a longer grace period would restart them when a pool is added. So they
 /// roll first: the others wait for longer than the pause between two of them.
-fn turn(context: &Context, pool: &Pool) -> Turn {
+fn turn(context: &Context, pool: &Pool) -> PoolTurn {
     let pools: Vec<&Pool> = context.facts.cluster.pools_of(&COMPONENT).filter(|one| !one.nodes.is_empty()).collect();
     let turns = pools.len() as u32;
     let quiet_seconds = match (&pool.name, pools.iter().any(|one| one.name.is_none())) {
@@ -113,7 +113,7 @@ fn turn(context: &Context, pool: &Pool) -> Turn {
         (Some(_), false) => NOTICE_SECONDS,
         (Some(_), true) => NOTICE_SECONDS + pool.workload.min_ready_seconds.0 + turns * TURN_SECONDS,
     };
-    Turn { number: pools.iter().position(|one| one.name == pool.name).unwrap_or(0), turns, quiet_seconds }
+    PoolTurn { number: pools.iter().position(|one| one.name == pool.name).unwrap_or(0), turns, quiet_seconds }
 }
 
 /// Reports settings with which the gate would never open, or not hold.
@@ -140,7 +140,7 @@ pub fn check(context: &Context, findings: &mut Findings) {
 /// True if a notice can end the hook of a pool before its first turn.
 fn may_miss_turn(context: &Context, pool: &Pool) -> bool {
     let Some(notice) = shutdown_notice(context, pool) else { return false };
-    let Turn { turns, quiet_seconds, .. } = turn(context, pool);
+    let PoolTurn { turns, quiet_seconds, .. } = turn(context, pool);
     let limit = hook_seconds(notice, pool.workload.termination_grace_period_seconds.0);
     !pool.nodes.is_empty() && turns > 1 && limit < quiet_seconds + turns * TURN_SECONDS
 }

@@ -16,7 +16,7 @@ const FEWEST_CLOSED: usize = 2;
 
 /// The step that fails.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Step {
+enum LoginStep {
     ConnectionLimit,
     UnwantedTls,
     Handshake,
@@ -29,23 +29,23 @@ enum Step {
     Unknown,
 }
 
-impl Step {
-    fn of(logged: &str) -> Step {
+impl LoginStep {
+    fn of(logged: &str) -> LoginStep {
         let says = |words: &[&str]| words.iter().any(|word| logged.contains(word));
         // The broker takes the first four bytes for the size of a request.
         let size =
             logged.split_once("size = ").and_then(|(_, rest)| rest.split([' ', ')']).next()?.parse::<u32>().ok());
         match size.map(u32::to_be_bytes) {
-            Some([0x16, 3, ..]) => Step::UnwantedTls,
-            Some(_) => Step::RequestSize,
-            None if says(&["configured maximum"]) => Step::ConnectionLimit,
-            None if says(&["SSL handshake"]) => Step::Handshake,
-            None if says(&["Unexpected Kafka request"]) => Step::NoSasl,
-            None if says(&["Unsupported SASL mechanism"]) => Step::Mechanism,
-            None if says(&["invalid_token", "insufficient_scope", "OAUTHBEARER"]) => Step::Token,
-            None if says(&["invalid credentials", "username or password"]) => Step::Password,
-            None if says(&["UnsupportedVersion", "is not enabled"]) => Step::Version,
-            None => Step::Unknown,
+            Some([0x16, 3, ..]) => LoginStep::UnwantedTls,
+            Some(_) => LoginStep::RequestSize,
+            None if says(&["configured maximum"]) => LoginStep::ConnectionLimit,
+            None if says(&["SSL handshake"]) => LoginStep::Handshake,
+            None if says(&["Unexpected Kafka request"]) => LoginStep::NoSasl,
+            None if says(&["Unsupported SASL mechanism"]) => LoginStep::Mechanism,
+            None if says(&["invalid_token", "insufficient_scope", "OAUTHBEARER"]) => LoginStep::Token,
+            None if says(&["invalid credentials", "username or password"]) => LoginStep::Password,
+            None if says(&["UnsupportedVersion", "is not enabled"]) => LoginStep::Version,
+            None => LoginStep::Unknown,
         }
     }
 
@@ -53,39 +53,39 @@ impl Step {
     fn words(self, key: &str) -> (&'static str, String) {
         let take = |what: &str| format!("Take {what} from `cpgen show client`, which follows `{key}`.");
         match self {
-            Step::ConnectionLimit => (
+            LoginStep::ConnectionLimit => (
                 "one address has as many connections as the broker allows",
                 "Let the application reuse its clients, or raise `max.connections.per.ip` in `kafka.config`.".into(),
             ),
-            Step::UnwantedTls => {
+            LoginStep::UnwantedTls => {
                 ("a client speaks TLS, and the listener does not", take("the port and `security.protocol`"))
             }
-            Step::Handshake => (
+            LoginStep::Handshake => (
                 "the TLS handshake fails: the client speaks no TLS, distrusts the broker's CA or name, or has no accepted certificate",
                 take("the address, `security.protocol` and the Secrets with the certificates"),
             ),
-            Step::NoSasl => (
+            LoginStep::NoSasl => (
                 "a client sends requests without the SASL login that the listener needs",
                 take("`security.protocol` and the login"),
             ),
-            Step::Mechanism => {
+            LoginStep::Mechanism => {
                 ("a client asks for a SASL mechanism that the listener does not offer", take("`sasl.mechanism`"))
             }
-            Step::Password => {
+            LoginStep::Password => {
                 ("the user name or the password is wrong", "Give the client the current password of its user.".into())
             }
-            Step::Token => {
+            LoginStep::Token => {
                 ("the OAuth token is refused", format!("Compare its issuer, audience and expiry with `{key}`."))
             }
-            Step::RequestSize => (
+            LoginStep::RequestSize => (
                 "a request is too large, or is of another protocol, such as HTTP",
                 "Check the port in the client. `socket.request.max.bytes` in `kafka.config` limits a request.".into(),
             ),
-            Step::Version => (
+            LoginStep::Version => (
                 "a client uses a version of the protocol that these brokers do not support",
                 "Upgrade the library of the client.".into(),
             ),
-            Step::Unknown => {
+            LoginStep::Unknown => {
                 ("the logs that were read name no known reason", take("the whole configuration of the client"))
             }
         }
@@ -100,15 +100,15 @@ pub(super) fn warnings(scene: &Scene) -> Vec<Problem> {
         observation.windows("FailedLogins").map(|window| name(window.label("listener"))),
     ));
     let ports = BTreeMap::from_iter(observation.brokers().flat_map(pod::client_ports).map(|(name, port)| (port, name)));
-    let mut groups: BTreeMap<(Kind, Step, Vec<String>), Vec<&ClientEvent>> = BTreeMap::new();
+    let mut groups: BTreeMap<(Kind, LoginStep, Vec<String>), Vec<&ClientEvent>> = BTreeMap::new();
     for event in &observation.evidence.client_events {
         let listener = event.port.and_then(|port| ports.get(&port)).map(|name| vec![(*name).to_owned()]);
         let group = match &event.refusal {
             LoggedRefusal::Login(logged) if failures.is_some() => {
-                (Kind::LoginFailed, Step::of(logged), listener.unwrap_or(failing.clone()))
+                (Kind::LoginFailed, LoginStep::of(logged), listener.unwrap_or(failing.clone()))
             }
             LoggedRefusal::Connection(logged) => {
-                (Kind::ConnectionClosed, Step::of(logged), listener.unwrap_or_default())
+                (Kind::ConnectionClosed, LoginStep::of(logged), listener.unwrap_or_default())
             }
             _ => continue,
         };
@@ -116,25 +116,25 @@ pub(super) fn warnings(scene: &Scene) -> Vec<Problem> {
     }
     let unlogged = failures.filter(|_| scene.is_steady && groups.keys().all(|(kind, ..)| *kind != Kind::LoginFailed));
     let unlogged = unlogged.map(|Occurrences { count, age_seconds, .. }| {
-        let warning = warning(Kind::LoginFailed, Step::Unknown, &failing);
+        let warning = warning(Kind::LoginFailed, LoginStep::Unknown, &failing);
         let text = format!("{}, {} in the last minute", warning.text, counted(count, "time"));
         Problem { text, ..warning }.seen(of_metrics(age_seconds)).next(scene.log_command())
     });
     groups.retain(|(kind, step, _), events| match kind {
         Kind::LoginFailed => !events.is_empty(),
-        _ => events.len() >= FEWEST_CLOSED && (*step != Step::Unknown || scene.is_steady),
+        _ => events.len() >= FEWEST_CLOSED && (*step != LoginStep::Unknown || scene.is_steady),
     });
     let logged = groups.iter().take(MOST_WARNINGS_OF_KIND).map(|((kind, step, listeners), events)| {
         let warning = warning(*kind, *step, listeners);
         scene.with_clients(
-            if *step == Step::Password { with_secrets(observation, warning, events) } else { warning },
+            if *step == LoginStep::Password { with_secrets(observation, warning, events) } else { warning },
             events,
         )
     });
     logged.chain(unlogged).collect()
 }
 
-fn warning(kind: Kind, step: Step, listeners: &[String]) -> Problem {
+fn warning(kind: Kind, step: LoginStep, listeners: &[String]) -> Problem {
     let (cause, fix) = step.words(&if let [only] = listeners {
         format!("kafka.listeners.{only}")
     } else {
@@ -143,7 +143,7 @@ fn warning(kind: Kind, step: Step, listeners: &[String]) -> Problem {
     let subject = if listeners.is_empty() { "clients".to_owned() } else { format!("listener {}", listed(listeners)) };
     let text = if kind == Kind::LoginFailed { "logins fail" } else { "brokers close connections without an answer" };
     let warning = Problem::new(kind, &subject, text).fix(&fix);
-    if step == Step::Unknown { warning.unexplained(cause) } else { warning.cause(cause) }
+    if step == LoginStep::Unknown { warning.unexplained(cause) } else { warning.cause(cause) }
 }
 
 /// Names the Secrets of the declared users that the log names, or else those of all. Apache Kafka logs no name.
