@@ -5,6 +5,7 @@ pub use crate::monitoring::errors::{ErrorClass, ErrorCode};
 pub use crate::observe::revision::of_stateful_set as revision_of;
 use crate::observe::{Depth, Sight};
 use crate::roller::Platform;
+pub use crate::roller::replacement::Replacement;
 
 /// Reads a platform as a roll does before it stops a pod.
 pub fn look(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Platform> {

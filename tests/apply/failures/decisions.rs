@@ -4,7 +4,8 @@ use std::cell::OnceCell;
 use std::time::Duration;
 
 use cpgen::cluster::Kubectl;
-use cpgen::roller::{Erasure, Goal, Platform, Replacement, Roll, Turn, Verdict, Waivers, may_erase, may_stop};
+use cpgen::roller::{Erasure, Goal, Platform, Roll, Turn, Verdict, Waivers, may_erase, may_stop};
+use cpgen::unstable::Replacement;
 use rayon::prelude::*;
 
 use super::*;
