@@ -10,7 +10,7 @@ use super::{keys, names};
 use crate::support::binary::{Folder, executable, finish, project, repository};
 
 /// The list of all releases, oldest first.
-const LIST: &str = "tests/releases/programs.rs";
+const LIST: &str = "tests/releases/list.txt";
 
 /// Returns the names of all releases. Records the one that `CPGEN_RELEASE` names first.
 pub fn releases() -> &'static [String] {
@@ -26,7 +26,7 @@ pub fn releases() -> &'static [String] {
 
 fn listed() -> Vec<String> {
     let list = fs::read_to_string(project(LIST)).unwrap();
-    list.lines().filter_map(|line| Some(line.strip_prefix("#[path = \"")?.split_once('/')?.0.to_owned())).collect()
+    list.lines().map(str::to_owned).collect()
 }
 
 /// Writes the manifests, names and keys of a release, with this build or `CPGEN_BINARY`. A new release starts with the
@@ -36,8 +36,7 @@ fn record(release: &str) {
     let earlier = listed();
     if !earlier.iter().any(|name| name == release) {
         copy(earlier.last().unwrap(), &home);
-        let (list, module) = (fs::read_to_string(project(LIST)).unwrap(), release.replace(['.', '-'], "_"));
-        fs::write(project(LIST), format!("{list}\n#[path = \"{release}/program.rs\"]\nmod v{module};\n")).unwrap();
+        fs::write(project(LIST), format!("{}\n{release}\n", earlier.join("\n"))).unwrap();
     }
     let mut session = Session::of(release);
     if let Some(binary) = std::env::var_os("CPGEN_BINARY") {
