@@ -28,6 +28,12 @@ impl<'a> Retrying<'a> {
     }
 
     fn read<T>(&self, shape: &str, call: impl Fn() -> Result<T>) -> Result<T> {
+        self.read_objects(shape, call, |_| &[])
+    }
+
+    /// A platform can grow during a run, and a larger answer may take longer.
+    fn read_objects<T>(&self, shape: &str, call: impl Fn() -> Result<T>, objects: fn(&T) -> &[Value]) -> Result<T> {
+        let shape = |answer: Option<&T>| format!("{shape} {:?}", answer.map(objects).map(size_class));
         self.patience.repeat(|_| self.patience.timed(shape, &call)).inspect(|_| self.patience.note_answer())
     }
 
@@ -42,6 +48,14 @@ impl<'a> Retrying<'a> {
     fn write<T>(&self, objects: &[&Value], is_dry_run: bool, call: impl Fn() -> Result<T>) -> Result<T> {
         if is_dry_run { self.read(&format!("dry run of {}", objects.len()), call) } else { call() }
     }
+}
+
+/// Returns the size of objects as a power of two. Only ConfigMaps differ much from each other.
+fn size_class(objects: &[Value]) -> usize {
+    const USUAL_BYTES: usize = 8192;
+    let maps = objects.iter().flat_map(|object| [&object["data"], &object["binaryData"]]).filter_map(Value::as_object);
+    let files = maps.flat_map(|map| map.values()).filter_map(Value::as_str);
+    (objects.len() * USUAL_BYTES + files.map(str::len).sum::<usize>()).next_power_of_two()
 }
 
 impl Kubectl for Retrying<'_> {
@@ -63,15 +77,15 @@ impl Kubectl for Retrying<'_> {
     }
 
     fn list(&self, query: &Query) -> Result<Listing> {
-        self.read(&format!("list {query:?}"), || self.kubectl.list(query))
+        self.read_objects(&format!("list {query:?}"), || self.kubectl.list(query), |list| &list.objects)
     }
 
     fn list_large(&self, query: &Query) -> Result<Listing> {
-        self.read(&format!("large list {query:?}"), || self.kubectl.list_large(query))
+        self.read_objects(&format!("large list {query:?}"), || self.kubectl.list_large(query), |list| &list.objects)
     }
 
     fn get(&self, namespace: &str, names: &[ObjectRef]) -> Result<Vec<Value>> {
-        self.read(&format!("get {names:?}"), || self.kubectl.get(namespace, names))
+        self.read_objects(&format!("get {names:?}"), || self.kubectl.get(namespace, names), Vec::as_slice)
     }
 
     fn outlines(&self, namespace: &str, kind: &str, names: &[&str]) -> Result<Vec<Outline>> {
@@ -99,7 +113,7 @@ impl Kubectl for Retrying<'_> {
     }
 
     fn patch(&self, namespace: &str, name: &ObjectRef, patch: &Patch) -> Result<()> {
-        self.patience.timed(&format!("patch {name}"), || self.kubectl.patch(namespace, name, patch))
+        self.patience.timed(|_| format!("patch {name}"), || self.kubectl.patch(namespace, name, patch))
     }
 
     fn delete(&self, namespace: &str, names: &[ObjectRef], cascade: Cascade) -> Result<()> {

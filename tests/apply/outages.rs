@@ -162,8 +162,9 @@ fn a_look_with_a_late_answer_is_repeated() {
 fn an_api_server_that_is_always_slow_stops_no_run() {
     let new = json!({ "kafka": { "podAnnotations": { "a": "b" } } });
     let lab = Lab::new(&[("old", json!({ "kafka": { "replicas": 4 } })), ("new", new)]);
-    let mut world = lab.answering("old");
-    world.latency = Duration::from_secs(6);
+    let mut world = World::answering();
+ world.latency = Duration::from_secs(6);
+ lab.ends(&mut world, "-f old.yaml --timeout=30m", 0, &["complete"]);
     let said = lab.ends(&mut world, "-f new.yaml --timeout=30m", 0, &["complete"]).said;
     lab.assert_complete(&world, "new", &said);
 }

@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::kafka::{LOG_SIZE, OFFLINE_DISKS};
-use super::{Findings, Kind, Problem, Remedy, erasure, workloads};
+use super::{Findings, Kind, Problem, Remedy, erasure};
 use crate::observe::limits::{CERTIFICATE_DAYS, DISK_FILLING_PERCENT, DISK_FULL_PERCENT};
 use crate::observe::live::Pvc;
 use crate::observe::log::failure;

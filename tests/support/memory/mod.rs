@@ -78,7 +78,7 @@ pub struct World {
     pub pending: &'static [&'static str],
     /// If set, new pods say that they are Ready since this time, and no pod counts as available during a roll.
     pub uncounted_since: Option<&'static str>,
-    /// The time that each call takes.
+    /// The time that each call takes. A listing takes a tenth more for each object.
     pub latency: Duration,
     /// These Secrets do not exist.
     pub missing_secrets: &'static [&'static str],

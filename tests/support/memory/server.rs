@@ -296,6 +296,7 @@ impl Kubectl for Memory {
             let of_kinds = state.world.objects.iter().filter(|(name, _)| is_listed(name.resource()));
             let found = of_kinds.filter(|(_, object)| query.labels.iter().all(|wanted| has_label(object, wanted)));
             listing.objects = state.witness.see(found.map(|(_, object)| object.clone()).collect());
+            state.time += state.world.latency * listing.objects.len() as u32 / 10;
             let readable = query.kinds.iter().filter(|kind| !listing.unread.contains_key(*kind));
             listing.objects.extend(readable.filter_map(|kind| state.world.policy_object(kind)));
             Ok(listing)
