@@ -3,6 +3,7 @@
 use kafka_verdict::properties::prefix;
 use serde_json::{Value, json};
 
+use crate::import::cp_helm_charts::environment::in_force;
 use crate::import::cp_helm_charts::chart::Chart;
 use crate::import::cp_helm_charts::part::{CHART_DEFAULT, Part, Row, To};
 use crate::import::cp_helm_charts::release::minor;
@@ -49,7 +50,7 @@ const DERIVED: &[Row] = &[
     row("broker.id", To::Drop("it is the ordinal of the pod")),
     row("broker.id.generation.enable", To::Drop("the id is the ordinal of the pod")),
     row("broker.rack", To::Drop("it follows from kafka.rack.from")),
-    row("confluent.metrics.reporter.bootstrap.servers", To::Drop("it is the platform's own Kafka")),
+    row("confluent.metrics.reporter.bootstrap.servers", To::Code(reporter_address)),
 ];
 
 /// Converts `cp-zookeeper`. Below the umbrella chart, these keys tell brokers where ZooKeeper is. Otherwise they
@@ -208,4 +209,15 @@ fn upgrade(part: &mut Part) {
     };
     let why = "what brokers speak until all of them are new; removing it is a point of no return";
     part.fill_for(&["config", "inter.broker.protocol.version"], protocol, why);
+}
+
+/// cpgen gives the reporter its address only for Control Center.
+fn reporter_address(part: &mut Part, hit: &Hit) {
+    let reporters = in_force(part, |name| name == "metric.reporters").unwrap_or_default();
+    let fate = if reporters.contains("ConfluentMetricsReporter") && !part.release.has("cp-control-center") {
+        Fate::Open("set the brokers' new address in kafka.config, or remove this reporter from `metric.reporters`".into())
+    } else {
+        Fate::Dropped("it is the platform's own Kafka".into())
+    };
+    part.tell(hit, fate);
 }
