@@ -82,14 +82,14 @@ enum Tool {
 }
 
 /// Starts `cpgen apply` of the last release.
-fn apply_with_last_release(cluster: &Cluster, platform: &Platform) -> Result<Applier> {
+pub fn apply_with_last_release(cluster: &Cluster, platform: &Platform) -> Result<Applier> {
     let binary = build::released_cpgen(LAST_RELEASE)?;
     let mut command = cluster.command(&binary.to_string_lossy())?;
     command.args(["apply", "--yes", "--timeout", "10m"]).args(platform.arguments()).current_dir(cluster.folder());
     Applier::spawn(cluster, &mut command)
 }
 
-/// The last release is killed while its upgrade from 7.9 rolls the brokers. This version gets the same command, under writes.
+/// The last release is killed while its upgrade from 7.9 rolls the brokers, which holds that roll. This version gets the same command, under writes.
 fn from_unfinished_plan(stand: &mut Stand) -> Result<String> {
     stand.clear()?;
     let old = Platform::of_profile("nodes", "mid-plan", &["--kube-version", stand.kube_version()])
@@ -112,6 +112,9 @@ fn from_unfinished_plan(stand: &mut Stand) -> Result<String> {
     drop(killed_run);
     let history = shell("cpgen history")?;
     ensure!(history.contains("unfinished"), "the last release has left no unfinished plan:\n{history}");
+    let brokers = || shell(&format!("kubectl get statefulset {}-kafka -o jsonpath='{{.metadata.annotations}}'", old.name));
+    let is_held = || anyhow::Ok(brokers()?.parse::<Value>()?["cpgen.dev/held-roll"].is_string());
+    ensure!(is_held()?, "the last release has left no held roll");
     let log = Applier::of(cluster, &new, &[])?.ends(0, &[])?;
     new.wait(cluster, BOOT)?;
     let seconds = timeline.seconds();
@@ -123,6 +126,7 @@ fn from_unfinished_plan(stand: &mut Stand) -> Result<String> {
         ensure!(image.ends_with(":8.3.0"), "{} runs {image}:\n{log}", name(&pod));
     }
     ensure!(uids("statefulsets,pvc")? == installed, "a StatefulSet or PVC has been replaced:\n{log}");
+    ensure!(!is_held()?, "the roll is still held:\n{log}");
     let kafka_pods = "pods -l 'app.kubernetes.io/name in (kafka,kraft)'";
     let upgraded = uids(kafka_pods)?;
     let log = Applier::of(cluster, &new, &[])?.ends(0, &[])?;
@@ -226,6 +230,8 @@ fn from_release(stand: &mut Stand, release: &str, tool: Tool) -> Result<String> 
         let most = timeline.most_down(|pod| pod.starts_with(&format!("{}-{component}-", platform.name)));
         ensure!(most == 1, "{most} pods of {component} were down at once");
     }
+    let replaced = timeline.replaced(|pod| pod.starts_with(&format!("{}-kafka-", platform.name)));
+    ensure!(replaced.len() == BTreeSet::from_iter(&replaced).len(), "a broker has restarted twice: {replaced:?}");
     ensure!(faltered(&timeline).is_empty(), "not Ready before their turn: {:?}", faltered(&timeline));
     let failed_hooks = cluster.ask(&[
         "get",

@@ -28,6 +28,7 @@ pub const CASES: &[Case] = &[
     case("replacing::dynamic", replacing::dynamic),
     case("replacing::combined", replacing::combined),
     case("replacing::zookeeper", replacing::zookeeper),
+    case("replacing::last_release", replacing::last_release),
     case("draining::under_lag", draining::under_lag),
     case("draining::control", draining::control),
     case("draining::faults", draining::faults),

@@ -9,17 +9,22 @@ use super::ward::{Ward, under_writes};
 use super::{ENDURING, IMPATIENT, NAMESPACE};
 use crate::real::applier::Applier;
 use crate::real::cases::planning::installed;
+use crate::real::cases::upgrading::apply_with_last_release;
 use crate::real::cluster::process::wait;
 use crate::real::platform::Platform;
 use crate::real::stand::Stand;
 
-fn ward(stand: &mut Stand, mut values: Value) -> Result<Ward<'_>> {
-    stand.needs_power()?;
+fn with_room(mut values: Value) -> Value {
     // tool.sh needs room beside the broker, and the kubelet would restart a frozen one.
     let kafka = json!({ "heap": "384Mi", "resources": { "limits": { "memory": "1536Mi" } }, "probes": { "liveness": { "failureThreshold": 1000 } } });
     json_patch::merge(&mut values["kafka"], &kafka);
     values["kafka"]["storage"]["disk0"]["class"] = "standard".into();
-    let platform = installed(stand, NAMESPACE, &values)?;
+    values
+}
+
+fn ward(stand: &mut Stand, values: Value) -> Result<Ward<'_>> {
+    stand.needs_power()?;
+    let platform = installed(stand, NAMESPACE, &with_room(values))?;
     Ok(Ward { cluster: &stand.cluster, platform })
 }
 
@@ -64,6 +69,10 @@ impl<'e> Edit<'e> {
     }
 }
 
+fn replace_disk(ward: &Ward, more: &[&str]) -> Result<Applier> {
+    Applier::command(ward.cluster, "restart", &[&["orders-kafka-1", "-n", NAMESPACE, "--replace-disk"], more].concat())
+}
+
 fn await_health(ward: &Ward) -> Result<()> {
     ward.sh(&format!("cpgen status -n {NAMESPACE} --wait")).map(drop)
 }
@@ -100,22 +109,16 @@ pub(super) fn dynamic(stand: &mut Stand) -> Result<String> {
             ensure!(ward.pods()?[1]["status"]["containerStatuses"][0]["restartCount"].as_u64() > Some(1), "too few");
             Ok(())
         })?;
-        let restart = |more: &[&str]| {
-            Applier::command(
-                ward.cluster,
-                "restart",
-                &[&["orders-kafka-1", "-n", NAMESPACE, "--replace-disk"], more].concat(),
-            )
-        };
-        let accept = ["--accept", &keys(restart(&[])?)?];
-        let mut run = restart(&accept)?;
+        
+        let accept = ["--accept", &keys(replace_disk(&ward, &[])?)?];
+        let mut run = replace_disk(&ward, &accept)?;
         run.says(&["copying"])?;
         wait("the throttle", Duration::from_secs(120), || {
             throttles()?.find("throttled.replicas").context("there is none")
         })?;
         run.ends(0, &["are there;", "has all its data back"])?;
         ensure!(!throttles()?.contains("throttled"), "the throttle has stayed");
-        restart(&accept)?.ends(1, &["pass --accept"])?;
+        replace_disk(&ward, &accept)?.ends(1, &["pass --accept"])?;
         await_health(&ward)
     })
 }
@@ -157,5 +160,21 @@ pub(super) fn zookeeper(stand: &mut Stand) -> Result<String> {
         await_health(&ward)?;
         edit.has_replaced(0)?;
         edit.finish()
+    })
+}
+
+/// The pods have the scripts of the last release, and this version has applied nothing.
+pub(super) fn last_release(stand: &mut Stand) -> Result<String> {
+    stand.clear()?;
+    let values = with_room(json!({ "kafka": { "roles": ["broker", "controller"] }, "kraft": null }));
+    let platform = Platform::of_profile("nodes", NAMESPACE, &["--kube-version", stand.kube_version()]).changed(&values);
+    platform.make_namespace(&stand.cluster)?;
+    stand.changed_to(platform.clone());
+    apply_with_last_release(&stand.cluster, &platform)?.ends(0, &[])?;
+    let ward = Ward { cluster: &stand.cluster, platform };
+    under_writes(&ward.client()?, IMPATIENT, "one disk", || {
+        let accept = ["--accept", &keys(replace_disk(&ward, &[])?)?];
+        replace_disk(&ward, &accept)?.ends(0, &["deleting pvc/disk0-orders-kafka-1", "has all its data back"])?;
+        await_health(&ward)
     })
 }
