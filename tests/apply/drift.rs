@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::lab::{Lab, start_watcher};
-use crate::support::memory::{End, World};
+use crate::support::memory::{End, Event, Manager, Moment, Repeated, World};
 
 fn lab() -> Lab {
     let values = |repair: bool| {
@@ -64,4 +64,31 @@ fn without_the_key_nothing_is_repaired() {
     drift(&mut world, "declared-missing", None);
     let run = lab.ends(&mut world, "-f reporting.yaml", 0, &["Set `provisioning.repair: true`", "complete, but"]);
     assert!(run.deleted.is_empty() && found(&mut world).len() == 1, "{}", run.said);
+}
+
+#[test]
+fn a_platform_that_kubectl_has_applied_is_repaired() {
+    let (lab, mut world) = (lab(), World::answering());
+    world.apply_all(&lab.manifests("repairing"), Manager::ClientSide);
+    world.settle();
+    start_watcher(&mut world);
+    drift(&mut world, "declared-missing", None);
+    let said = lab.ends(&mut world, "-f repairing.yaml", 0, &["run again: "]).said;
+    assert!(found(&mut world).is_empty(), "{said}");
+}
+
+#[test]
+fn a_revert_or_a_second_run_during_the_question_ends_the_repair() {
+    let lab = lab();
+    let mut start = watched(&lab, "repairing");
+    drift(&mut start, "declared-missing", None);
+    let command = lab.command("-f repairing.yaml");
+    let moments = start.clone().run_with(&*command, End::Never).moments;
+    let question = moments.iter().rposition(|moment| *moment == Moment::Question).unwrap();
+    let revert = Event::Apply(lab.manifests("reporting").to_vec());
+    let second_run = Event::SecondRun(Repeated::new(lab.command("-f repairing.yaml --yes")));
+    for (event, reason) in [(revert, "has changed"), (second_run, "lost its lock")] {
+        let run = start.clone().run_disturbed(&command, question, event);
+        assert!(run.code == Some(1) && run.said.contains(reason) && run.deleted.is_empty(), "{}", run.said);
+    }
 }

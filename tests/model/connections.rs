@@ -32,3 +32,20 @@ fn each_client_has_its_row() {
     });
     insta::assert_snapshot!(tables.join("\n"));
 }
+
+#[test]
+fn a_property_without_a_prefix_counts_only_where_cpgen_renders_none() {
+    for (tls, property, is_in_force) in [
+        ("{ secret: ca }", "ssl.truststore.location", false),
+        ("{ secret: ca }", "client.ssl.truststore.location", true),
+        ("{}", "ssl.truststore.location", true),
+    ] {
+        let values = format!(
+            "{{ kafka: {{ enabled: false }}, connect: {{ enabled: false }}, ksql: {{ enabled: false }}, schemaRegistry: {{ enabled: false }}, \
+             external: {{ kafka: {{ bootstrap: 'k:9092', tls: {tls} }} }}, \
+             restProxy: {{ configFromSecrets: {{ {property}: {{ secret: mine, key: store }} }} }} }}"
+        );
+        let run = Folder::new().feed(&["show", "connections", "-f", "-"], values.as_bytes());
+        assert_eq!((run.code, run.stdout.contains("mine/store")), (0, is_in_force), "{}{}", run.stderr, run.stdout);
+    }
+}
