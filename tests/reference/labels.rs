@@ -62,7 +62,7 @@ const ANNOTATIONS: &[Entry] = &[
     [
         "cpgen.dev/config-checksum",
         "pods",
-        "A checksum of what the pod reads at its start. A new one [restarts it](../concepts/rolling.md#when-pods-restart).",
+        "A checksum of what the pod reads at its start. A new one [restarts it](../concepts/restarts.md#when-pods-restart).",
     ],
     [
         "cpgen.dev/jar-sha256",
