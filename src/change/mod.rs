@@ -31,8 +31,8 @@ use state::State;
 pub(crate) use state::{SECTIONS, is_state_file, plain};
 pub(crate) use summary::summary;
 
-use crate::model::part::image;
 use crate::model::component::provisioning::{COMPONENT, WATCHER};
+use crate::model::part::image;
 use crate::model::resolved::STAGE_LABEL;
 
 /// Returns what happens if `new` is applied over `old`, and warnings about what cannot be checked.
@@ -72,7 +72,8 @@ fn with_image_tags(object: &Object) -> Cow<'_, Object> {
     let mut tagged = Cow::Borrowed(object);
     let version = object.stored["metadata"]["labels"]["app.kubernetes.io/version"].as_str();
     for (index, container) in items(&object.stored["spec"]["template"]["spec"], "containers").enumerate() {
-        if let Some(((name, "", digest), version)) = container["image"].as_str().map(image::split).zip(version) && !digest.is_empty()
+        if let Some(((name, "", digest), version)) = container["image"].as_str().map(image::split).zip(version)
+            && !digest.is_empty()
             && is_rendered(object)
         {
             tagged.to_mut().stored["spec"]["template"]["spec"]["containers"][index]["image"] =

@@ -66,7 +66,12 @@ pub(super) fn run(mut command: Command, call: Call) -> io::Result<Finished> {
         return Err(io::Error::other(status.to_string()));
     }
     let (is_success, reports_signal) = (status.success(), matches!(status.code(), Some(129..=159)));
-    Ok(Finished { is_success, reports_signal, stdout, stderr: stderr.text(if is_success { WARNING_GRACE } else { ERROR_GRACE }) })
+    Ok(Finished {
+        is_success,
+        reports_signal,
+        stdout,
+        stderr: stderr.text(if is_success { WARNING_GRACE } else { ERROR_GRACE }),
+    })
 }
 
 fn read_all(pipe: Option<impl Read + Send + 'static>) -> Receiver<String> {

@@ -80,11 +80,15 @@ impl<'a> Patience<'a> {
     }
 
     /// Makes a call, and counts its delay. Calls that do about the same work have one `shape`, which may depend on the answer.
-    pub(super) fn timed<T>(&self, shape: impl Fn(Option<&T>) -> String, call: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
+    pub(super) fn timed<T>(
+        &self,
+        shape: impl Fn(Option<&T>) -> String,
+        call: impl FnOnce() -> Result<T, Error>,
+    ) -> Result<T, Error> {
         let began = self.host.now();
         let result = call();
         let (time, shape) = (self.host.now() - began, shape(result.as_ref().ok()));
- let usual = self.state().usual_times.get(&shape).copied();
+        let usual = self.state().usual_times.get(&shape).copied();
         if result.as_ref().err().and_then(Error::outage).is_none() && usual.is_none_or(|usual| time < usual) {
             self.state().usual_times.insert(shape, time);
         }

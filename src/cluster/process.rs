@@ -445,8 +445,6 @@ fn temporary_file(content: &Value) -> Result<tempfile::TempPath> {
     written.map_err(|error| Error::new(ErrorKind::NoKubectl, format!("cannot write a temporary file: {error}")))
 }
 
-
-
 /// Returns a kind as `kubectl api-resources` lists it: `statefulsets.apps`.
 fn full(kind: &str) -> String {
     kind.split_once('.').map_or_else(|| plural(kind), |(_, group)| format!("{}.{group}", plural(kind)))

@@ -56,8 +56,6 @@ impl Tunnel {
     }
 }
 
-
-
 fn lines(pipe: Option<impl io::Read>) -> impl Iterator<Item = String> {
     pipe.into_iter().flat_map(|pipe| BufReader::new(pipe).lines().map_while(io::Result::ok))
 }

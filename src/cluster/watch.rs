@@ -125,8 +125,6 @@ fn deleted_job(event: &str) -> Option<Value> {
     (event["type"] == "DELETED" && event["object"]["kind"] == "Job").then(|| event["object"].take())
 }
 
-
-
 fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -72,7 +72,7 @@ pub(crate) const RUNNER: &str = "runner";
 /// Returns the version of cpgen in a reference such as `cpgen:0.6.0-runner`. Other images may have numbers of their own.
 fn version_of(image: &str) -> Option<&str> {
     let (repository, tag, _) = super::part::image::split(image);
- let name = repository.rsplit('/').next()?;
+    let name = repository.rsplit('/').next()?;
     let version = tag
         .split_once("-runner")
         .map(|(version, _)| version)

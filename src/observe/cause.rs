@@ -331,7 +331,7 @@ fn explain_stop(pod: &Value, evidence: &Evidence) -> String {
 /// Describes the OOM kill of a container, given its status.
 pub fn out_of_memory(pod: &Value, status: Container) -> String {
     let name = status.name();
- match pod::container(pod, name).and_then(|container| container["resources"]["limits"]["memory"].as_str()) {
+    match pod::container(pod, name).and_then(|container| container["resources"]["limits"]["memory"].as_str()) {
         Some(limit) => format!("OOMKilled: container {name} needs more memory than its limit of {limit}"),
         None => format!("OOMKilled: the node has run out of memory for container {name}"),
     }

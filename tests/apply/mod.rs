@@ -63,11 +63,11 @@ fn without_kubectl_or_a_connection_the_error_says_so() {
 #[test]
 fn a_killed_kubectl_has_not_said_that_there_is_no_context() {
     for (script, cause) in [("kill -KILL $$", "SIGKILL"), ("exit 130", "signal")] {
-    let folder = Folder::new();
-    let run = run(&folder, Some(script), &["uninstall", "cp", "-n", "shop", "--yes"]);
-    assert!(run.code == 3 && run.stderr.contains("kubectl config") && run.stderr.contains(cause), "{}", run.stderr);
-    assert_eq!(folder.read("calls"), "config current-context\n");
-}
+        let folder = Folder::new();
+        let run = run(&folder, Some(script), &["uninstall", "cp", "-n", "shop", "--yes"]);
+        assert!(run.code == 3 && run.stderr.contains("kubectl config") && run.stderr.contains(cause), "{}", run.stderr);
+        assert_eq!(folder.read("calls"), "config current-context\n");
+    }
 }
 
 #[test]

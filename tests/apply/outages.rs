@@ -163,8 +163,8 @@ fn an_api_server_that_is_always_slow_stops_no_run() {
     let new = json!({ "kafka": { "podAnnotations": { "a": "b" } } });
     let lab = Lab::new(&[("old", json!({ "kafka": { "replicas": 4 } })), ("new", new)]);
     let mut world = World::answering();
- world.latency = Duration::from_secs(6);
- lab.ends(&mut world, "-f old.yaml --timeout=30m", 0, &["complete"]);
+    world.latency = Duration::from_secs(6);
+    lab.ends(&mut world, "-f old.yaml --timeout=30m", 0, &["complete"]);
     let said = lab.ends(&mut world, "-f new.yaml --timeout=30m", 0, &["complete"]).said;
     lab.assert_complete(&world, "new", &said);
 }
@@ -175,7 +175,8 @@ fn a_broker_that_gets_a_partition_during_an_outage_is_drained_again() {
     let mut repetitions = 0;
     for moment in trial.writes().into_iter().flat_map(|write| [write - 1, write]) {
         let new_topic = Event::Edit(|world| world.drained.clear());
-        let (outcome, world) = trial.run(moment, Outage { length: MINUTE, has_effect: false, meanwhile: Some(new_topic.into()) });
+        let (outcome, world) =
+            trial.run(moment, Outage { length: MINUTE, has_effect: false, meanwhile: Some(new_topic.into()) });
         trial.lab.assert_complete(&world, "new", &outcome.said);
         repetitions += outcome.said.matches("runs again, because its result").count();
     }

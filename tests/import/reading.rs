@@ -77,8 +77,11 @@ fn cp_helm_charts_names_a_single_chart_and_a_missing_class() {
     for (values, words) in [
         ("replicaCount: 1\nimage: confluentinc/cp-schema-registry\n", "add --component"),
         ("cp-kafka: { configurationOverrides: { metric.reporters: com.example.R } }", "has no class"),
-        ("{ cp-control-center: { enabled: false }, cp-kafka: { configurationOverrides: { confluent.metrics.reporter.bootstrap.servers: 'a:9092', \
-           metric.reporters: io.confluent.metrics.reporter.ConfluentMetricsReporter } } }", "new address"),
+        (
+            "{ cp-control-center: { enabled: false }, cp-kafka: { configurationOverrides: { confluent.metrics.reporter.bootstrap.servers: 'a:9092', \
+           metric.reporters: io.confluent.metrics.reporter.ConfluentMetricsReporter } } }",
+            "new address",
+        ),
     ] {
         let (_, run) = run("cp-helm-charts", values, &["--release", "r"]);
         assert!(run.stderr.contains(words), "{}", run.stderr);

@@ -7,11 +7,11 @@ use kube_verdict::pod::items;
 use serde_json::{Value, json};
 
 use super::applying::platform;
+use super::gitops::RUNNER_IMAGE;
 use super::nodes::one_controller;
 use super::planning::{PATIENT, TOPIC, intact};
 use super::strict::{self, configuration, ip, secrets, shop};
 use super::{Case, Shape, When};
-use super::gitops::RUNNER_IMAGE;
 use crate::real::build::{self, Line};
 use crate::real::client::Client;
 use crate::real::cluster::Cluster;

@@ -55,8 +55,8 @@ impl Bench<'_> {
 }
 
 pub fn median(mut times: Vec<f64>) -> f64 {
- times.sort_by(f64::total_cmp);
- times[times.len() / 2]
+    times.sort_by(f64::total_cmp);
+    times[times.len() / 2]
 }
 
 /// Returns the medians of cpgen's time and the yardstick's, and their ratio.

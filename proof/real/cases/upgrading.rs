@@ -112,7 +112,8 @@ fn from_unfinished_plan(stand: &mut Stand) -> Result<String> {
     drop(killed_run);
     let history = shell("cpgen history")?;
     ensure!(history.contains("unfinished"), "the last release has left no unfinished plan:\n{history}");
-    let brokers = || shell(&format!("kubectl get statefulset {}-kafka -o jsonpath='{{.metadata.annotations}}'", old.name));
+    let brokers =
+        || shell(&format!("kubectl get statefulset {}-kafka -o jsonpath='{{.metadata.annotations}}'", old.name));
     let is_held = || anyhow::Ok(brokers()?.parse::<Value>()?["cpgen.dev/held-roll"].is_string());
     ensure!(is_held()?, "the last release has left no held roll");
     let log = Applier::of(cluster, &new, &[])?.ends(0, &[])?;

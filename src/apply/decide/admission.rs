@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use super::checks::CheckResults;
 use super::quota::{self, Amounts, Quota};
 use crate::apply::look::inventory::{Inventory, claims_by_pod, is_workload, label, values_of};
-use crate::apply::look::trials::{Policies, Trial, Admittance};
+use crate::apply::look::trials::{Admittance, Policies, Trial};
 use crate::apply::look::{PVC, Snapshot};
 use crate::change::accept::Objection;
 use crate::change::risks::RiskName;

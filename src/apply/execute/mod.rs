@@ -36,8 +36,8 @@ use crate::observe::history::Outcome;
 use crate::observe::live::{Job, Pvc};
 use crate::observe::roll::{hold, stopped};
 use crate::plan::overlay;
-pub use replace::release_abandoned;
 use preconditions::Precondition;
+pub use replace::release_abandoned;
 use roll::Rolling;
 use wait::Waiter;
 
@@ -131,8 +131,11 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
                 return Ok(());
             }
         }
-        Err(cluster::Error::new(ErrorKind::Unavailable, "the API server fails or is late too often for one look at the platform")
-            .into())
+        Err(cluster::Error::new(
+            ErrorKind::Unavailable,
+            "the API server fails or is late too often for one look at the platform",
+        )
+        .into())
     }
 
     fn execute(&mut self, step: &Step, decision: &Decision, waiter: &Waiter) -> Result<()> {
@@ -414,7 +417,7 @@ fn failed_deletion(session: &Session, error: Error) -> Error {
 }
 
 fn still_there(session: &Session, seen: &[Value]) -> Result<Vec<Value>> {
- session.writer().still_there(&Vec::from_iter(seen))
+    session.writer().still_there(&Vec::from_iter(seen))
 }
 
 /// `None` for a step that only reads, writes the record, or passes a gate for each object.
@@ -422,7 +425,7 @@ fn gate(step: &Step) -> Option<Gate<'static>> {
     match step {
         Step::Hold(_) | Step::Apply(_) | Step::Recreate(_) | Step::Remove(_, Cascade::Orphan) => Some(Gate::Restarts),
         Step::CheckPrecondition(..)
- | Step::RunJob(..)
+        | Step::RunJob(..)
         | Step::PatchPvcs(..)
         | Step::Remove(..)
         | Step::Prune(_)

@@ -44,7 +44,12 @@ impl Executor<'_, '_, '_> {
         let (session, start) = (self.session, self.session.clocks());
         self.run_job(job, objects, mode, &waiter(session, None))?;
         let success = JobSuccess::since(start, session);
-        self.preconditions.push(Precondition { job: job.clone(), objects: objects.to_vec(), mode: mode.clone(), success });
+        self.preconditions.push(Precondition {
+            job: job.clone(),
+            objects: objects.to_vec(),
+            mode: mode.clone(),
+            success,
+        });
         Ok(())
     }
 

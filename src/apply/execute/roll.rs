@@ -15,7 +15,7 @@ use super::headway::Headway;
 use super::hopeless::{Suspects, gave_up};
 use super::pods::{Stopper, pods_by_selector};
 use super::preconditions::JobSuccess;
-use super::wait::{FOLLOW, Look, RAREST, Poll, Waiter, short};
+use super::wait::{FOLLOW, Look, Poll, RAREST, Waiter, short};
 use super::{mark, stall};
 use crate::apply::approval::Approval;
 use crate::apply::decide::Checks;
@@ -146,13 +146,14 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         let stalled = turn.waited - self.progress.last_step;
         let has_waited = |time: Duration| stalled >= time.min(options.idle_timeout / 2);
         if let Some((set, successor)) = self.unready_set()? {
- let is_hopeless = successor.as_ref().is_some_and(|pod| self.waiter.is_hopeless(pod));
+            let is_hopeless = successor.as_ref().is_some_and(|pod| self.waiter.is_hopeless(pod));
             if turn.explains {
                 self.explain(&set, turn)?;
             }
             if !(turn.explains && has_waited(SLOW_START) || self.roll.has_suspects() || is_hopeless) {
                 // No watch reports on a StatefulSet of another program, or that a Ready pod has settled.
- let is_watched = label(&set, PLATFORM_LABEL).is_some() && !successor.as_ref().is_some_and(pod::is_ready);
+                let is_watched =
+                    label(&set, PLATFORM_LABEL).is_some() && !successor.as_ref().is_some_and(pod::is_ready);
                 return Ok(Some(if is_watched { RAREST } else { AGAIN }));
             }
         } else {
@@ -297,7 +298,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
     ) -> Result<()> {
         let (platform, first) = (&sight.platform, &sight.platform.nodes[nodes[0]]);
         let (session, start) = (self.waiter.session, self.waiter.session.clocks());
- let is_vetted = self.vetted.take().is_some_and(|(uid, job)| uid == first.uid && job.still_holds(session));
+        let is_vetted = self.vetted.take().is_some_and(|(uid, job)| uid == first.uid && job.still_holds(session));
         let waived = self.waived(nodes, platform);
         let is_waived = |risk: RiskName| waived.iter().any(|objection| objection.risk == risk);
         // The Job can take minutes, so another look follows it.
@@ -379,7 +380,8 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
             let found = cluster.get(&[set.clone(), ObjectRef::new("", "Pod", name)])?;
             let successor = found.iter().find(|pod| pod["kind"] == "Pod" && uid(pod) != old_uid);
             let Some(set) = found.iter().find(|object| object["kind"] == "StatefulSet") else { continue };
-            let is_counted = !self.goal.needs_settling || Workload(set).available_replicas() >= Workload(set).ready_replicas();
+            let is_counted =
+                !self.goal.needs_settling || Workload(set).available_replicas() >= Workload(set).ready_replicas();
             let is_back = |pod| pod::is_ready(pod) && (is_counted || roll::has_settled(set, pod, host.unix_time()));
             if !successor.is_some_and(is_back) {
                 return Ok(Some((set.clone(), successor.cloned())));

@@ -207,6 +207,9 @@ impl Kubectl for Proxy {
     }
 
     fn deleted_job(&self, seen: &Value) -> Result<Option<Value>> {
-        self.call(|api| self.process.watches.deleted_job(seen, |path| api.http.text(path)), |process| process.deleted_job(seen))
+        self.call(
+            |api| self.process.watches.deleted_job(seen, |path| api.http.text(path)),
+            |process| process.deleted_job(seen),
+        )
     }
 }

@@ -13,7 +13,7 @@ use super::running::Reader;
 use super::{Failure, Output};
 use crate::cli::{Status, StatusFormat};
 use crate::cluster::{self, Aim, ErrorKind, Process, Target};
-use crate::observe::{self, Depth, Health, Scope, HealthState};
+use crate::observe::{self, Depth, Health, HealthState, Scope};
 
 /// The version of the JSON. New fields do not change it.
 const FORMAT: u32 = 1;

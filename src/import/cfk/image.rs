@@ -1,13 +1,11 @@
 //! Images, and the version and edition that they stand for.
 
-use crate::model::part::image::split;
 use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, Writer};
 use crate::import::platform::{Conversion, version};
+use crate::model::part::image::split;
 use crate::model::part::lines::Feature;
 use crate::model::part::version::{minor, platform_version};
-
-
 
 /// Returns the version in an image or a tag: 6.1.0 for `6.1.0.0`, and 7.8.0 for `7.8.0-2-ubi8.arm64`.
 fn version_of(hit: &Hit) -> Option<String> {

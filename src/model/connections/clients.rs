@@ -111,7 +111,8 @@ impl PlatformClient<'_> {
         // The clients of these servers also read properties without their prefix.
         let inherits = [ksql::COMPONENT.name, rest_proxy::COMPONENT.name].contains(&self.component.name);
         let with_prefix = |prefix: &str| {
-            let is_in_force = |rest: &str| rest.starts_with(start) && (prefix == self.prefix || !self.is_rendered(rest));
+            let is_in_force =
+                |rest: &str| rest.starts_with(start) && (prefix == self.prefix || !self.is_rendered(rest));
             self.own.0.keys().chain(self.own.1.keys()).find(|name| name.strip_prefix(prefix).is_some_and(is_in_force))
         };
         [self.prefix, "ksql.streams.", ""].into_iter().take(if inherits { 3 } else { 1 }).find_map(with_prefix)

@@ -37,7 +37,7 @@ pub(crate) struct ConnectionRow {
 pub(crate) fn table(values: &Values, platform: &Platform) -> Vec<ConnectionRow> {
     let mut rows = Vec::new();
     let components = clients::of_components(values);
- for clients in components.chunk_by(|one, next| one.name() == next.name()) {
+    for clients in components.chunk_by(|one, next| one.name() == next.name()) {
         let main = of_client(values, &clients[0]);
         rows.push(main.clone());
         for (client, row) in
@@ -54,8 +54,7 @@ pub(crate) fn table(values: &Values, platform: &Platform) -> Vec<ConnectionRow> 
         let source = of_security(values, &security, security.identity("", &Default::default()));
         rows.push(ConnectionRow { client: format!("{name} (source)"), kind: "mirror", listener, ..source });
         let is_writer = |client: &&PlatformClient| client.prefix == "producer." && client.cluster == mirror.cluster();
-        let target =
-            components.iter().find(is_writer).map(|client| of_client(values, client));
+        let target = components.iter().find(is_writer).map(|client| of_client(values, client));
         rows.extend(target.map(|row| ConnectionRow { client: format!("{name} (target)"), kind: "mirror", ..row }));
     }
     for (bound, secret) in bound_users(values).zip(&platform.bindings) {

@@ -16,4 +16,3 @@ pub fn judge(observation: &Observation, findings: &mut Findings) {
         }
     }
 }
-

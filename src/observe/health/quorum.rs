@@ -36,7 +36,11 @@ fn count(observation: &Observation, node: &Node, series: &str) -> Option<u64> {
     observation.readings.get(&node.name)?.known()?.count(series)
 }
 
-pub fn of_zookeeper(observation: &Observation, platform: &Platform, findings: &mut Findings) -> Option<Fact<QuorumState>> {
+pub fn of_zookeeper(
+    observation: &Observation,
+    platform: &Platform,
+    findings: &mut Findings,
+) -> Option<Fact<QuorumState>> {
     let ensemble = Electorate {
         subject: "ZooKeeper",
         noun: "servers",
@@ -48,7 +52,11 @@ pub fn of_zookeeper(observation: &Observation, platform: &Platform, findings: &m
 }
 
 /// Returns the KRaft quorum, or the broker that is the controller of a cluster with ZooKeeper.
-pub fn of_controllers(observation: &Observation, platform: &Platform, findings: &mut Findings) -> Option<Fact<QuorumState>> {
+pub fn of_controllers(
+    observation: &Observation,
+    platform: &Platform,
+    findings: &mut Findings,
+) -> Option<Fact<QuorumState>> {
     let kraft = Electorate {
         subject: "quorum",
         noun: "controllers",

@@ -38,7 +38,11 @@ pub fn is_foreign_zookeeper(pod: &Value) -> bool {
 /// The workload's count of available pods can be many minutes old: while pods lack a new volume, each sync of their StatefulSet
 /// fails, and its controller backs off.
 pub fn has_settled(workload: &Value, pod: &Value, now: i64) -> bool {
-    pod::is_ready_longer_than(pod, workload["spec"]["minReadySeconds"].as_i64().unwrap_or(0) + CLOCK_MARGIN_SECONDS, now)
+    pod::is_ready_longer_than(
+        pod,
+        workload["spec"]["minReadySeconds"].as_i64().unwrap_or(0) + CLOCK_MARGIN_SECONDS,
+        now,
+    )
 }
 
 fn seats(observation: &Observation) -> Vec<Seat<'_>> {

@@ -5,8 +5,8 @@
 
 use kube_verdict::source::Findings;
 
-use crate::model::part::image;
 use crate::model::component::{COMPONENTS, servers};
+use crate::model::part::image;
 use crate::model::resolved::{Instance, object_name};
 use crate::plan::Side;
 use crate::plan::draft::{Draft, State};

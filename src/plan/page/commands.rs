@@ -66,7 +66,6 @@ pub(super) fn commands(written: &Written, root: &Path, edge: &Edge) -> String {
                 ));
             }
             Action::ReplacePods { stateful_set, pods, check } => {
-                
                 for pod in pods {
                     match check {
                         Some(Check::Job { job }) => lines.extend(run_job(job)),

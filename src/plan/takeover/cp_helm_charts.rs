@@ -10,11 +10,11 @@ use kube_verdict::source::{Finding, Findings, counted};
 use serde_json::{Value, json};
 
 use super::{HELM_4, START, TITLE, adopt, careful, finish, overlap, settings};
-use crate::model::part::image;
 use crate::manifest::json::text;
 use crate::manifest::{Object, ObjectRef, is_workload, labels_at, selects};
 use crate::model::component::zookeeper::CLIENT_PORT;
 use crate::model::part::format::in_namespace;
+use crate::model::part::image;
 use crate::model::part::image::{Image, RETIRED};
 use crate::model::part::lines::{BRIDGE, Feature, Line};
 use crate::model::part::version::minor;

@@ -109,7 +109,7 @@ pub(super) fn dynamic(stand: &mut Stand) -> Result<String> {
             ensure!(ward.pods()?[1]["status"]["containerStatuses"][0]["restartCount"].as_u64() > Some(1), "too few");
             Ok(())
         })?;
-        
+
         let accept = ["--accept", &keys(replace_disk(&ward, &[])?)?];
         let mut run = replace_disk(&ward, &accept)?;
         run.says(&["copying"])?;

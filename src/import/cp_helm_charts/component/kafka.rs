@@ -3,8 +3,8 @@
 use kafka_verdict::properties::prefix;
 use serde_json::{Value, json};
 
-use crate::import::cp_helm_charts::environment::in_force;
 use crate::import::cp_helm_charts::chart::Chart;
+use crate::import::cp_helm_charts::environment::in_force;
 use crate::import::cp_helm_charts::part::{CHART_DEFAULT, Part, Row, To};
 use crate::import::cp_helm_charts::release::minor;
 use crate::import::cp_helm_charts::{listeners, peers, protocols};
@@ -215,7 +215,9 @@ fn upgrade(part: &mut Part) {
 fn reporter_address(part: &mut Part, hit: &Hit) {
     let reporters = in_force(part, |name| name == "metric.reporters").unwrap_or_default();
     let fate = if reporters.contains("ConfluentMetricsReporter") && !part.release.has("cp-control-center") {
-        Fate::Open("set the brokers' new address in kafka.config, or remove this reporter from `metric.reporters`".into())
+        Fate::Open(
+            "set the brokers' new address in kafka.config, or remove this reporter from `metric.reporters`".into(),
+        )
     } else {
         Fate::Dropped("it is the platform's own Kafka".into())
     };
