@@ -409,7 +409,16 @@ impl Kubectl for Memory {
             let Some(mut object) = state.world.objects.get(name).cloned() else {
                 return error(ErrorKind::NotFound, name, "is gone");
             };
+            let is_for_another = |patch: &Value| {
+                let differs = |field: &&str| {
+                    patch["metadata"].get(field).is_some_and(|named| *named != object["metadata"][field])
+                };
+                ["uid", "resourceVersion"].iter().any(differs)
+            };
             match patch {
+                Patch::Merge(patch) if is_for_another(patch) => {
+                    return error(ErrorKind::Conflict, name, "has been modified");
+                }
                 Patch::Merge(patch) => json_patch::merge(&mut object, patch),
                 Patch::Json(patch) => {
                     if json_patch::patch(
