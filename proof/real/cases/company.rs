@@ -121,7 +121,7 @@ impl Site<'_> {
         let words = Vec::from_iter(container["args"].as_array().into_iter().flatten().filter_map(Value::as_str));
         let group = MemoryGroup::new(limit)?;
         let before = format!(
-            "kubectl config view --raw >runner.kubeconfig; token=$(k create token events-runner)
+            "kubectl config view --raw >runner.kubeconfig; token=$(k create token events-runner --duration=24h)
              export KUBECONFIG=runner.kubeconfig
              kubectl config set-credentials runner --token=$token >/dev/null
              kubectl config set-context --current --user=runner --namespace=streaming >/dev/null

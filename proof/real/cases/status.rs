@@ -74,7 +74,7 @@ impl Reader<'_> {
         kubectl(cluster, "create serviceaccount reader")?;
         kubectl(cluster, "create rolebinding reader --role=cpgen-status --serviceaccount=streaming:reader")?;
         let mut config: Value = serde_json::from_str(&kubectl(cluster, "config view --flatten --minify -o json")?)?;
-        config["users"][0]["user"] = json!({ "token": kubectl(cluster, "create token reader")?.trim() });
+        config["users"][0]["user"] = json!({ "token": kubectl(cluster, "create token reader --duration=24h")?.trim() });
         let kubeconfig = cluster.folder().join("reader.kubeconfig");
         fs::write(&kubeconfig, config.to_string())?;
         Ok(Reader { cluster, kubeconfig })
