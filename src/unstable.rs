@@ -1,5 +1,6 @@
 //! What cpgen's own tests need of its private modules. Any version may change it.
 
+pub use crate::cluster::lost_time::LostTime;
 use crate::cluster::{Kubectl, Result};
 pub use crate::monitoring::errors::{ErrorClass, ErrorCode};
 pub use crate::observe::revision::of_stateful_set as revision_of;

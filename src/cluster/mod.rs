@@ -13,6 +13,7 @@ mod aim;
 mod batches;
 mod child;
 mod error;
+pub(crate) mod lost_time;
 mod notices;
 mod parallel;
 mod paths;

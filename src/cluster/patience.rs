@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use kube_verdict::source::visible;
 
+use super::lost_time::LostTime;
 use super::{Error, ErrorKind};
 use crate::host::{Host, TICK};
 
@@ -54,9 +55,7 @@ struct State {
     gave_up_at: Option<Duration>,
     /// The number of calls that are being repeated. The user hears of the first one.
     waiting_calls: usize,
-    lost_time: Duration,
-    /// Calls fail side by side, and each moment counts once.
-    counted_until: Duration,
+    lost_time: LostTime,
     /// The time of the quickest answer for each shape of a call.
     usual_times: HashMap<String, Duration>,
 }
@@ -76,7 +75,7 @@ impl<'a> Patience<'a> {
 
     /// Returns the time that late calls, failed calls and the pauses after them have taken so far.
     pub fn lost_time(&self) -> Duration {
-        self.state().lost_time
+        self.state().lost_time.total()
     }
 
     /// Makes a call, and counts its delay. Calls that do about the same work have one `shape`, which may depend on the answer.
@@ -154,9 +153,8 @@ impl<'a> Patience<'a> {
     }
 
     fn count_lost_time(&self, began: Duration) {
-        let (now, mut state) = (self.host.now(), self.state());
-        let uncounted = now.saturating_sub(began.max(state.counted_until));
-        state.lost_time += uncounted;
-        state.counted_until = state.counted_until.max(now);
+        // The clock is read under the lock, so that the periods end in order.
+        let mut state = self.state();
+        state.lost_time.add(began..self.host.now());
     }
 }

@@ -182,3 +182,13 @@ fn a_broker_that_gets_a_partition_during_an_outage_is_drained_again() {
     }
     assert!(repetitions > 0);
 }
+
+/// After a login prompt, the heartbeat of the lock may return just before the call that has waited all the time.
+#[test]
+fn calls_that_wait_side_by_side_lose_each_moment_once() {
+    let mut lost = cpgen::unstable::LostTime::default();
+    for (start, end, total) in [(0, 1, 1), (10, 12, 3), (28, 30, 5), (5, 30, 26), (20, 31, 27)] {
+        lost.add(Duration::from_secs(start)..Duration::from_secs(end));
+        assert_eq!(lost.total().as_secs(), total);
+    }
+}
