@@ -146,11 +146,13 @@ fn the_summary_lists_every_page() {
 fn redirects_lead_somewhere() {
     let book = fs::read_to_string(project("docs/book.toml")).expect("the settings of the site");
     let (_, redirects) = book.split_once("[output.html.redirect]").expect("the site has redirects");
-    let targets: Vec<&str> = redirects.lines().filter_map(|line| line.split('"').nth(3)).collect();
+    let targets: Vec<_> =
+        redirects.lines().filter_map(|line| line.split('"').nth(1).zip(line.split('"').nth(3))).collect();
     assert!(targets.len() > 10, "{targets:?}");
-    for target in targets {
+    for (source, target) in targets {
         let (file, heading) = target.split_once('#').unwrap_or((target, ""));
-        let text = fs::read_to_string(project("docs").join(file).with_extension("md")).expect(target);
+        let text = fs::read_to_string(project(&format!("docs{source}")).with_file_name(file).with_extension("md"))
+            .expect(target);
         assert!(heading.is_empty() || has_heading(&text, heading), "{target}");
     }
 }

@@ -39,7 +39,8 @@ impl Peer {
 /// Also returns the port of Jolokia.
 fn start(script: &str, ordinal: u32, controllers: &[Peer], broker: Peer) -> (Pod, Child, u16) {
     let pod = Pod::new();
-    let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    // The port has to be free on every address, and the peers of earlier cases still listen.
+    let port = TcpListener::bind("0.0.0.0:0").unwrap().local_addr().unwrap().port();
     let peers = controllers.iter().chain([&broker]).zip(1..);
     let mut addresses: Vec<String> = peers.map(|(peer, number)| peer.run(&format!("127.0.0.{number}"), port)).collect();
     let name = format!("orders-kraft-{ordinal}");
