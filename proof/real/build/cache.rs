@@ -72,7 +72,11 @@ impl Inputs {
 /// the empty folder and a log file for the output of commands. For people, the link `current` leads to the newest
 /// folder. You can delete the cache whenever no test runs.
 pub fn artefact(name: &str, inputs: Inputs, build: impl FnOnce(&Path, &Path) -> Result<()>) -> Result<PathBuf> {
-    artefact_of(&folder()?, name, inputs, build)
+    let place = artefact_of(&folder()?, name, inputs, build);
+    if !crate::real::is_inside() {
+        return place;
+    }
+    place.with_context(|| format!("a case has no network, so proof/real/cases/needs.rs must prepare `{name}`"))
 }
 
 /// Like [`artefact`], in another cache.

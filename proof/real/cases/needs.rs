@@ -62,6 +62,10 @@ fn download(chosen: &[(&Case, Minor)]) -> Result<()> {
 }
 
 fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
+    // These install in seconds, so every case gets them.
+    build::conda::kcat()?;
+    build::conda::nginx()?;
+    crate::helm::program()?;
     let needs: BTreeSet<(Minor, Shape)> = chosen.iter().map(|(case, minor)| (*minor, case.shape)).collect();
     for (minor, shape) in needs {
         build::kubernetes(minor)?;
@@ -85,9 +89,6 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
         build::go::source_of("prometheus-operator")?;
         build::go::build("prometheus")?;
     }
-    if has_any(chosen, &["applications::", "status::incidents", "status::clients", "access::"]) {
-        build::conda::kcat()?;
-    }
     if has_any(chosen, &["backup::", "minimal_plans::restore"]) {
         build::go::source_of("snapshots")?;
     }
@@ -109,12 +110,6 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
     }
     if has_any(chosen, &["connection::"]) {
         build::go::build("gateway")?;
-    }
-    if has_any(chosen, &["connection::short_urls", "roller::no_leader"]) {
-        build::conda::nginx()?;
-    }
-    if has_any(chosen, &["helm::", "draining::helm", "removing::", "pace::"]) {
-        crate::helm::program()?;
     }
     Ok(())
 }
