@@ -9,6 +9,7 @@ use std::process::Command;
 use rayon::prelude::*;
 
 use crate::support::binary::{executable, project};
+use crate::support::excerpt::Excerpt;
 use crate::support::pages::{Page, pages};
 
 /// Creates a folder for the commands of a page. Returns it, a `PATH` that finds cpgen, and the functions of bash that stand
@@ -205,4 +206,10 @@ fn each_supported_kubernetes_has_a_runner_image_whose_kubectl_supports_it() {
         tagged.extend(minors);
     }
     assert_eq!(tagged, Vec::from_iter(kube_verdict::schema::Minor::all().map(|minor| minor.number())));
+}
+
+#[test]
+fn the_long_run_finds_its_blocks() {
+    let faults: Vec<_> = Excerpt::ALL.iter().filter_map(|excerpt| excerpt.text().err()).collect();
+    assert!(faults.is_empty(), "{faults:?}");
 }

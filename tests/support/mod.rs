@@ -4,6 +4,7 @@ pub mod binary;
 pub mod chart;
 pub mod company;
 pub mod corridor;
+pub mod excerpt;
 pub mod incident;
 pub mod instance;
 pub mod judging;

@@ -14,7 +14,7 @@ use crate::real::cluster::Cluster;
 use crate::real::platform::Platform;
 use crate::real::stand::Stand;
 use crate::support::binary::project;
-use crate::support::pages::pages;
+use crate::support::excerpt::Excerpt;
 
 const fn case(name: &'static str, when: When, run: fn(&mut Stand) -> Result<String>) -> Case {
     Case { name, shape: Shape::Simulated, when, run }
@@ -183,19 +183,13 @@ fn release(stand: &mut Stand) -> Result<String> {
 /// The documented comparison with the cluster finds nothing after either kind of apply, and the documented command prunes.
 fn comparison(stand: &mut Stand) -> Result<String> {
     let connect = json!({ "enabled": true, "replicas": 2, "autoscaling": { "maxReplicas": 6, "cpuPercent": 75 } });
-    let pages = pages();
-    let command = |file: &str, word: &str| {
-        let page = pages.iter().find(|page| page.path.ends_with(file));
-        page.and_then(|page| page.blocks().into_iter().map(|block| block.text).find(|text| text.contains(word)))
-            .unwrap_or_else(|| "false".to_owned())
-    };
     for is_server_side in [true, false] {
         let full = platform(stand, "streaming", &json!({ "connect": connect, "topics": { "a": {} } }))?;
         let (cluster, full) = (&stand.cluster, if is_server_side { full.server_side() } else { full });
         fs::write(cluster.folder().join("next.yaml"), full.show(&["values"])?)?;
         full.apply(cluster)?;
         sh(cluster, &full, "k scale deployment/orders-connect --replicas=5")?;
-        let compare = command("diff.md", "kubectl get");
+        let compare = Excerpt::LIVE_DIFF.text()?;
         for compare in [compare.replace(" --show-managed-fields", ""), compare] {
             let said = sh(cluster, &full, &compare)?;
             ensure!(said.starts_with("0 added, 0 changed, 0 removed"), "{compare}: {said}");
@@ -205,7 +199,7 @@ fn comparison(stand: &mut Stand) -> Result<String> {
                 cluster.folder().join("orders.yaml"),
                 full.with(&["--set", "connect.enabled=false,topics=null"]).show(&["values"])?,
             )?;
-            sh(cluster, &full, &command("apply.md", "--prune-allowlist"))?;
+            sh(cluster, &full, &Excerpt::PRUNE.text()?)?;
             let left = sh(
                 cluster,
                 &full,

@@ -18,7 +18,7 @@ use crate::real::cluster::process::wait;
 use crate::real::platform::{Platform, project};
 use crate::real::stand::Stand;
 use crate::real::timeline::Timeline;
-use crate::support::pages::pages;
+use crate::support::excerpt::Excerpt;
 
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
@@ -106,12 +106,8 @@ fn most_disks(stand: &Stand, platform: &Platform) -> Result<()> {
         ensure!(has(&pod(1)?, "Ready"), "the second controller does not run");
         Ok(())
     })?;
-    let pages = pages();
-    let page = pages.iter().find(|page| page.path.ends_with("disks.md")).context("the page is missing")?;
-    let last = page.blocks().pop().context("the page has no commands")?;
-    stand
-        .cluster
-        .shell(stand.cluster.folder(), &last.text.replace("-n streaming", &format!("-n {}", platform.namespace)))?;
+    let commands = Excerpt::QUORUM_RECOVERY.text()?.replace("-n streaming", &format!("-n {}", platform.namespace));
+    stand.cluster.shell(stand.cluster.folder(), &commands)?;
     members(stand, platform, 3)?;
     platform.wait(&stand.cluster, BOOT)?;
     // Only a quorum that works can create a topic.

@@ -13,8 +13,9 @@ use super::strict::secrets;
 use super::{Case, Shape, Shared, When};
 use crate::real::cluster::Cluster;
 use crate::real::cluster::process::{Said, pipe, run, shell, wait};
-use crate::real::platform::{Platform, project};
+use crate::real::platform::Platform;
 use crate::real::stand::Stand;
+use crate::support::excerpt::Excerpt;
 
 const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case {
     Case { name, shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run }
@@ -68,9 +69,7 @@ pub struct Reader<'c> {
 
 impl Reader<'_> {
     pub fn new(cluster: &Cluster) -> Result<Reader<'_>> {
-        let page = fs::read_to_string(project("docs/reference/permissions.md"))?;
-        let role = page.split("```yaml\n").nth(1).and_then(|block| block.split("```").next());
-        cluster.apply(role.context("the page has no Role")?, &[])?;
+        cluster.apply(&Excerpt::STATUS_ROLE.text()?, &[])?;
         kubectl(cluster, "create serviceaccount reader")?;
         kubectl(cluster, "create rolebinding reader --role=cpgen-status --serviceaccount=streaming:reader")?;
         let mut config: Value = serde_json::from_str(&kubectl(cluster, "config view --flatten --minify -o json")?)?;
