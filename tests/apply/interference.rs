@@ -337,6 +337,19 @@ fn a_restart() {
 }
 
 #[test]
+fn a_scale_up_at_any_moment_makes_no_stop_harmful() {
+    let Trial { lab, start, line, .. } = Trial::new(json!({}), json!({}), "restart orders-kafka-1", Goal::Restart);
+    let command = lab.command(line);
+    let calm = start.clone().run_traced(&command, None, Trace::default());
+    assert!(calm.said.contains("stopping orders-kafka-1"), "{}", calm.said);
+    for moment in 0..calm.moments.len() {
+        let mut world = start.clone();
+        let run = world.run_disturbed(&command, moment, Event::Scale);
+        assert_eq!(damage(&run, &world), None, "moment {moment}: {}", run.said);
+    }
+}
+
+#[test]
 fn an_uninstall() {
     Trial::new(json!({ "restProxy": { "enabled": true } }), json!({}), "uninstall orders", Goal::Uninstall).check();
 }

@@ -186,9 +186,16 @@ impl State {
     fn let_happen(&mut self, event: &Event) {
         let world = &mut self.world;
         match event {
-            Event::Scale => world.edit("statefulset.apps/orders-kafka", |set| {
-                set["spec"]["replicas"] = (set["spec"]["replicas"].as_u64().unwrap() + 2).into();
-            }),
+            Event::Scale => {
+                let name = "statefulset.apps/orders-kafka";
+                if let Some(replicas) = world.get(name).and_then(|set| set["spec"]["replicas"].as_u64()) {
+                    let added = replicas..replicas + 2;
+                    world.edit(name, |set| set["spec"]["replicas"] = added.end.into());
+                    if let Some(kafka) = &mut world.kafka {
+                        kafka.newcomers.extend(added.map(|ordinal| format!("orders-kafka-{ordinal}")));
+                    }
+                }
+            }
             Event::Recreate(names) => {
                 for name in names {
                     let Some(old) = world.objects.get(name).map(|object| object["metadata"]["uid"].clone()) else {

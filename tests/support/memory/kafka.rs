@@ -18,6 +18,8 @@ pub struct Kafka {
     pub stopped: Vec<String>,
     /// Those of them that have not been Ready since.
     pub restarting: BTreeSet<String>,
+    /// The brokers that somebody else has added, until they are Ready. Kafka assigns no replica to a broker that has never run.
+    pub newcomers: BTreeSet<String>,
     /// This broker never catches up after a restart.
     pub slow: Option<&'static str>,
     /// Topics with one partition: the name, the pods with a replica, and `min.insync.replicas`.
@@ -121,6 +123,7 @@ impl World {
         pod["status"]["podIP"] = "10.0.0.1".into();
         pod["status"]["containerStatuses"] =
             json!([{ "name": main["name"], "ready": true, "state": { "running": {} } }]);
+        kafka.newcomers.remove(name(pod));
         if is_broker(pod) && kafka.restarting.remove(name(pod)) {
             kafka.behind.insert(name(pod).to_owned(), 3);
         }
@@ -153,7 +156,8 @@ impl World {
             min_isr,
         };
         if kafka.topics.is_empty() {
-            let brokers = self.places(|set| name(set).contains("kafka"));
+            let mut brokers = self.places(|set| name(set).contains("kafka"));
+            brokers.retain(|broker| !kafka.newcomers.contains(broker));
             return vec![topic("a", brokers.clone(), brokers.len().max(2) - 1)];
         }
         let owned = |pods: &[&str]| pods.iter().map(ToString::to_string).collect();
