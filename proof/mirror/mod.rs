@@ -110,8 +110,11 @@ fn sees_across_versions(programs: &[&str], arguments: &[&str], expected: &[&str]
         let mirror = format!("{{ source: {{ bootstrap: '{other}:9092' }}, tasks: 2, config: {{ {soon} }} }}");
         format!("{{ name: {name}, kafka: {{ replicas: 1 }}, mirrors: {{ {other}: {mirror} }} }}")
     };
-    let (folder, own) =
-        prepared(&values("west", "east"), &values("east", "west"), &[programs, &["Rendered", "Site"]].concat());
+    let (folder, own) = prepared(
+        &values("west", "east"),
+        &values("east", "west"),
+        &[programs, &["Ports", "Rendered", "Site"]].concat(),
+    );
     let [east, west] = [Line::V7, Line::V8].map(|line| class_path(line, &["connect"]));
     sees(&folder, &own, &[arguments, &[&east, &west]].concat(), expected);
 }
@@ -135,7 +138,7 @@ fn benchmark_of_the_drill() {
 
 /// The brokers of `east` keep records for ever and take 10 MiB, and those of `west` have Kafka's defaults.
 fn old_records_survive_failover_and_failback() {
-    let (folder, class_path) = prepared(WEST, EAST, &["Broker", "Rendered", "ThereAndBack"]);
+    let (folder, class_path) = prepared(WEST, EAST, &["Broker", "Ports", "Rendered", "ThereAndBack"]);
     let expected = [
         "west orders 9000 -1 2147483647",
         "west later 9000 -1 2147483647",

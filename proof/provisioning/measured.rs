@@ -1,7 +1,6 @@
 //! The program measures consumer groups and tests the brokers, also when these are away for a while.
 
 use std::collections::BTreeSet;
-use std::net::TcpListener;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -11,6 +10,7 @@ use super::platform::{PATIENCE, Platform};
 use crate::real::build::Line;
 use crate::support::binary::finish;
 use crate::support::platform::Objects;
+use crate::support::ports;
 
 const UP: &str = "kminion_exporter_up";
 const LAG: &str = "kminion_kafka_consumer_group_topic_partition_lag";
@@ -25,11 +25,6 @@ struct Metrics {
 }
 
 impl Metrics {
-    fn on_free_port() -> Metrics {
-        let free = TcpListener::bind("127.0.0.1:0").expect("a free port");
-        Metrics { port: free.local_addr().expect("an address").port() }
-    }
-
     /// Reads the metrics until they are right.
     fn wait(&self, what: &str, is_right: impl Fn(&Metrics, &str) -> bool) -> String {
         let end = Instant::now() + PATIENCE;
@@ -67,7 +62,7 @@ impl Metrics {
 }
 
 fn start(platform: &mut Platform, lag: &Value) -> Metrics {
-    let metrics = Metrics::on_free_port();
+    let metrics = Metrics { port: ports::reserve() };
     let objects = Objects::of(&json!({ "name": "orders", "monitoring": { "lag": lag } }));
     platform.folder.write("settings.json", objects.file("orders-monitoring-config", "settings.json"));
     platform.start_monitor(metrics.port);

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use crate::support::binary::{Folder, finish};
 use crate::support::platform::{Objects, cpgen};
+use crate::support::ports;
 
 /// kubectl is bash, so each of its commands is a script. The file `pod/NAME:PORT` has the socket of that port.
 const KUBECTL: &[(&str, &str)] = &[
@@ -115,10 +116,9 @@ fn answer(mut stream: TcpStream) -> String {
 
 #[test]
 fn it_follows_the_pods_and_keeps_its_ports() {
-    let (reserved, port) = socket();
+    let port = ports::reserve();
     let site = Site::new(port);
     site.runs(&[site.pod("cp-kafka-more-1", 9095, "first")]);
-    drop(reserved);
     let mut forwarding = site.start();
     assert_eq!(forwarding.port("cp-kafka-more-1, listener laptop"), port);
     assert_eq!(ask(port), "first");

@@ -4,5 +4,6 @@ mod architecture;
 mod jars;
 mod pages;
 mod pipelines;
+mod ports;
 mod promises;
 mod units;

@@ -1,10 +1,10 @@
 //! When a controller with an empty disk formats it, and when it waits for the operator.
 
 use std::io::{BufRead, BufReader};
-use std::net::TcpListener;
 use std::process::Child;
 
 use crate::scripts::{Pod, serve};
+use crate::support::ports;
 
 /// Another controller, or a broker.
 #[derive(Clone, Copy, Debug)]
@@ -39,8 +39,7 @@ impl Peer {
 /// Also returns the port of Jolokia.
 fn start(script: &str, ordinal: u32, controllers: &[Peer], broker: Peer) -> (Pod, Child, u16) {
     let pod = Pod::new();
-    // The port has to be free on every address, and the peers of earlier cases still listen.
-    let port = TcpListener::bind("0.0.0.0:0").unwrap().local_addr().unwrap().port();
+    let port = ports::reserve();
     let peers = controllers.iter().chain([&broker]).zip(1..);
     let mut addresses: Vec<String> = peers.map(|(peer, number)| peer.run(&format!("127.0.0.{number}"), port)).collect();
     let name = format!("orders-kraft-{ordinal}");

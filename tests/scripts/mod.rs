@@ -24,8 +24,8 @@ use std::thread;
 use std::time::Duration;
 
 use crate::support::binary::{Folder, project};
-use crate::support::entries;
 use crate::support::platform::{Objects, named};
+use crate::support::{entries, ports};
 
 /// Returns all shell scripts below `templates/` with their paths.
 fn scripts() -> Vec<(String, String)> {
@@ -188,20 +188,20 @@ fn an_image_without_agents_serves_all_the_same() {
     let warnings: Vec<&str> = said.lines().filter(|line| line.starts_with("WARNING: starting without ")).collect();
     assert_eq!(warnings.len(), 2, "{said}");
     // Without agents, the scripts for readiness and shutdown only check the port.
-    let port = TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = TcpListener::bind(("127.0.0.1", ports::reserve())).unwrap();
     let client = port.local_addr().unwrap().port().to_string();
     pod.0.write("etc/live/brokers", format!("127.0.0.1:{client}\n127.0.0.3:{client}\n"));
     let env = [("CPGEN_JOLOKIA_PORT", "1"), ("CPGEN_READY_PORT", client.as_str()), ("CPGEN_HOLD_SECONDS", "600")];
     let succeeds = |script: &str| pod.bash(&[script], &env).status().unwrap().success();
     assert!(succeeds("kafka/ready.sh") && succeeds("kafka/stop.sh"));
-    drop(port);
+    ports::close(port);
     assert!(!succeeds("kafka/ready.sh"));
 }
 
 #[test]
 fn a_headless_ksqldb_is_ready_when_its_queries_run() {
     let pod = Pod::new();
-    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let listener = TcpListener::bind(("127.0.0.1", ports::reserve())).unwrap();
     let port = listener.local_addr().unwrap().port().to_string();
     let ask = |env: &[(&str, &str)]| {
         let output = pod.bash(&["ksql/ready.sh"], env).output().unwrap();
@@ -220,6 +220,7 @@ fn a_headless_ksqldb_is_ready_when_its_queries_run() {
             };
             let _ = write!(stream, "HTTP/1.1 200 OK\r\n\r\n{page}");
         }
+        ports::close(listener);
     });
     let env = [("CPGEN_QUERIES_PORT", port.as_str())];
     for _ in 0..3 {
@@ -308,7 +309,7 @@ fn connect(pod: &Pod, brokers: &str, needed: &str) -> Command {
 fn a_start_script_waits_for_as_many_as_it_needs() {
     let pod = Pod::new();
     let listeners: Vec<TcpListener> = (0..2).map(|_| TcpListener::bind("127.0.0.1:0").unwrap()).collect();
-    let third = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+    let third = format!("127.0.0.1:{}", ports::reserve());
     let known: Vec<String> = listeners.iter().map(|listener| listener.local_addr().unwrap().to_string()).collect();
     let brokers = format!("{}\n{third}\n", known.join("\n"));
     let output = connect(&pod, &brokers, "2").output().unwrap();
@@ -380,8 +381,7 @@ fn serve(host: &str, port: u16, number: impl Fn(&str) -> Option<i64> + Send + 's
 fn a_broker_is_ready_once_all_have_caught_up_and_stays_so() {
     let pod = Pod::new();
     // Like pods, the brokers have different addresses and the same ports.
-    let free = || TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-    let (jolokia, client) = (free(), free());
+    let (jolokia, client) = (ports::reserve(), ports::reserve());
     let brokers = [Broker::start("127.0.0.1", jolokia), Broker::start("127.0.0.2", jolokia)];
     let _clients: Vec<TcpListener> =
         ["127.0.0.1", "127.0.0.2"].iter().map(|host| TcpListener::bind((*host, client)).unwrap()).collect();
@@ -420,8 +420,7 @@ fn a_broker_is_ready_once_all_have_caught_up_and_stays_so() {
 #[test]
 fn a_broker_does_not_stop_while_another_is_away() {
     let pod = Pod::new();
-    let free = || TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-    let (jolokia, client) = (free(), free());
+    let (jolokia, client) = (ports::reserve(), ports::reserve());
     let brokers = [Broker::start("127.0.0.1", jolokia), Broker::start("127.0.0.2", jolokia)];
     let bind = |host: &str| TcpListener::bind((host, client)).unwrap();
     let (own, other) = (bind("127.0.0.1"), bind("127.0.0.2"));
@@ -452,12 +451,12 @@ fn a_broker_does_not_stop_while_another_is_away() {
     brokers[0].0[2].store(1, Ordering::SeqCst);
     assert!(!waits(), "it has lost a disk, and its own replicas are what the others miss");
     brokers[1].says(3, 0);
-    drop(other);
+    ports::close(other);
     assert!(waits(), "another one starts: its agent answers, and it takes no connections");
     brokers[0].0[2].store(0, Ordering::SeqCst);
     pod.0.write("etc/live/brokers", format!("127.0.0.1:{client}\n127.0.0.3:{client}\n"));
     assert!(waits(), "another one is down");
-    drop(own);
+    ports::close(own);
     assert!(!waits(), "it serves nobody, so nobody is helped by its waiting");
 }
 

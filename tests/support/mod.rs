@@ -13,6 +13,7 @@ pub mod memory;
 pub mod mirror;
 pub mod pages;
 pub mod platform;
+pub mod ports;
 pub mod report;
 pub mod role;
 pub mod settings;

@@ -1,8 +1,6 @@
 package dev.cpgen.mirror;
 
 import dev.cpgen.operations.Check;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,13 +37,8 @@ public final class Broker implements AutoCloseable {
 
     /** In `properties`, `{listeners}` stands for those that it always has. */
     public Broker(Path folder, String... properties) throws Exception {
-        String controller;
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (var forClients = new ServerSocket(0, 1, loopback);
-                var forQuorum = new ServerSocket(0, 1, loopback)) {
-            address = "127.0.0.1:" + forClients.getLocalPort();
-            controller = "127.0.0.1:" + forQuorum.getLocalPort();
-        }
+        address = "127.0.0.1:" + Ports.reserve();
+        String controller = "127.0.0.1:" + Ports.reserve();
         String text = """
                 node.id=1
                 process.roles=broker,controller

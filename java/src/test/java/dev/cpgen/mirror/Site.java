@@ -3,8 +3,6 @@ package dev.cpgen.mirror;
 import dev.cpgen.operations.Check;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,16 +26,9 @@ final class Site {
     Site(String name, String classPath) throws Exception {
         this.name = name;
         this.classPath = classPath;
-        String controller;
-        String rest;
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (var forClients = new ServerSocket(0, 1, loopback);
-                var forQuorum = new ServerSocket(0, 1, loopback);
-                var forRest = new ServerSocket(0, 1, loopback)) {
-            address = "127.0.0.1:" + forClients.getLocalPort();
-            controller = "127.0.0.1:" + forQuorum.getLocalPort();
-            rest = "http://127.0.0.1:" + forRest.getLocalPort();
-        }
+        address = "127.0.0.1:" + Ports.reserve();
+        String controller = "127.0.0.1:" + Ports.reserve();
+        String rest = "http://127.0.0.1:" + Ports.reserve();
         Files.writeString(Path.of(name + "-broker.properties"), """
                 node.id=1
                 process.roles=broker,controller

@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.cpgen.mirror.Broker;
+import dev.cpgen.mirror.Ports;
 import dev.cpgen.provision.run.TriedPasswords;
 import dev.cpgen.provision.state.User;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,10 +68,7 @@ class LoginsTest {
 
     @Test
     void theSaltShowsAChangeWithoutALogin(@TempDir Path folder) throws Exception {
-        String address;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            address = "127.0.0.1:" + free.getLocalPort();
-        }
+        String address = "127.0.0.1:" + Ports.reserve();
         client.putAll(Map.of("bootstrap.servers", address, "security.protocol", "SASL_PLAINTEXT"));
         try (Broker broker = new Broker(
                 folder,
