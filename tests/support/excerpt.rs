@@ -12,8 +12,9 @@ impl Excerpt {
     pub const LIVE_DIFF: Excerpt = Excerpt { page: "docs/diff.md", marker: "kubectl get" };
     pub const PRUNE: Excerpt = Excerpt { page: "docs/apply.md", marker: "--prune-allowlist" };
     pub const QUORUM_RECOVERY: Excerpt = Excerpt { page: "docs/disks.md", marker: "directory.id=" };
-    pub const STATUS_ROLE: Excerpt = Excerpt { page: "docs/reference/permissions.md", marker: "name: cpgen-status," };
-    pub const ALL: [Excerpt; 4] = [Self::LIVE_DIFF, Self::PRUNE, Self::QUORUM_RECOVERY, Self::STATUS_ROLE];
+    pub const PROVISIONING_WAITS: Excerpt =
+        Excerpt { page: "docs/concepts/provisioning.md", marker: "kubectl wait job" };
+    pub const ALL: [Excerpt; 4] = [Self::LIVE_DIFF, Self::PRUNE, Self::QUORUM_RECOVERY, Self::PROVISIONING_WAITS];
 
     /// Returns the text of the block, or says how many blocks match instead.
     pub fn text(&self) -> anyhow::Result<String> {

@@ -5,6 +5,7 @@ use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 
 use super::binary::project;
+use super::excerpt::Excerpt;
 
 /// `README.md`, or a page in `docs/`.
 pub struct Page {
@@ -121,7 +122,8 @@ impl Block<'_> {
 }
 
 /// Returns the kinds in the documented command that prunes: `apps/v1/Deployment`.
-pub fn pruned_kinds() -> Vec<&'static str> {
-    let (_, list) = include_str!("../../docs/apply.md").split_once("kinds='").expect("the page has the list");
-    list.split('\'').next().expect("the list").split_whitespace().collect()
+pub fn pruned_kinds() -> Vec<String> {
+    let command = Excerpt::PRUNE.text().unwrap();
+    let (_, list) = command.split_once("kinds='").expect("the page has the list");
+    list.split('\'').next().expect("the list").split_whitespace().map(str::to_owned).collect()
 }

@@ -76,7 +76,9 @@ pub fn artefact(name: &str, inputs: Inputs, build: impl FnOnce(&Path, &Path) -> 
     if !crate::real::is_inside() {
         return place;
     }
-    place.with_context(|| format!("a case has no network, so proof/real/cases/needs.rs must prepare `{name}`"))
+    place.with_context(|| {
+        format!("cannot build `{name}` inside a case. If it needs the network, prepare it in proof/real/cases/needs.rs")
+    })
 }
 
 /// Like [`artefact`], in another cache.

@@ -14,6 +14,7 @@ use crate::real::cluster::api::{has, name};
 use crate::real::cluster::process::wait;
 use crate::real::platform::Platform;
 use crate::real::stand::Stand;
+use crate::support::excerpt::Excerpt;
 use crate::support::pages::pruned_kinds;
 
 /// This case runs on real nodes.
@@ -185,8 +186,8 @@ impl Runs<'_> {
 
     /// Runs the command of the manual that begins so.
     fn documented(&self, start: &str) -> Result<()> {
-        let page = include_str!("../../../docs/concepts/provisioning.md");
-        let line = page.lines().find(|line| line.starts_with(start)).context("the page has no such command")?;
+        let commands = Excerpt::PROVISIONING_WAITS.text()?;
+        let line = commands.lines().find(|line| line.starts_with(start)).context("the page has no such command")?;
         let line = line.replace("orders", &self.platform.name).replace("shop", &self.platform.namespace);
         self.stand.cluster.ask(&line.split(' ').skip(1).collect::<Vec<_>>())?;
         Ok(())

@@ -15,7 +15,7 @@ use crate::real::cluster::Cluster;
 use crate::real::cluster::process::{Said, pipe, run, shell, wait};
 use crate::real::platform::Platform;
 use crate::real::stand::Stand;
-use crate::support::excerpt::Excerpt;
+use crate::support::role::documented_role;
 
 const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case {
     Case { name, shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run }
@@ -69,7 +69,7 @@ pub struct Reader<'c> {
 
 impl Reader<'_> {
     pub fn new(cluster: &Cluster) -> Result<Reader<'_>> {
-        cluster.apply(&Excerpt::STATUS_ROLE.text()?, &[])?;
+        cluster.apply(&documented_role("cpgen-status").to_string(), &[])?;
         kubectl(cluster, "create serviceaccount reader")?;
         kubectl(cluster, "create rolebinding reader --role=cpgen-status --serviceaccount=streaming:reader")?;
         let mut config: Value = serde_json::from_str(&kubectl(cluster, "config view --flatten --minify -o json")?)?;

@@ -188,7 +188,7 @@ impl State {
         match event {
             Event::Scale => {
                 let name = "statefulset.apps/orders-kafka";
-                if let Some(replicas) = world.get(name).and_then(|set| set["spec"]["replicas"].as_u64()) {
+                if let Some(replicas) = world.get(name).map(|set| set["spec"]["replicas"].as_u64().unwrap()) {
                     let added = replicas..replicas + 2;
                     world.edit(name, |set| set["spec"]["replicas"] = added.end.into());
                     if let Some(kafka) = &mut world.kafka {
