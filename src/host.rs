@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal};
 use std::process::Command;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::mpsc::{RecvTimeoutError, channel};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 
 use signal_hook::consts::{SIGINT, SIGTERM};
@@ -25,6 +25,11 @@ pub trait Host: Sync {
 
     /// Lets time pass.
     fn sleep(&self, time: Duration);
+
+    /// Waits in a thread beside the run. Returns false as soon as the sender of `end` is dropped.
+    fn wait_in_background(&self, time: Duration, end: &Receiver<()>) -> bool {
+        end.recv_timeout(time) == Err(RecvTimeoutError::Timeout)
+    }
 
     /// True after Ctrl-C or SIGTERM.
     fn is_interrupted(&self) -> bool;

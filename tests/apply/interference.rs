@@ -15,6 +15,7 @@
 use std::cell::{LazyCell, RefCell};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
+use std::time::Duration;
 
 use cpgen::cluster::ObjectRef;
 use serde_json::{Value, json};
@@ -396,4 +397,16 @@ fn a_rollback_resumes_beside_a_job_that_somebody_has_created_again() {
     let brokers = wanted_brokers(&world);
     let resumed = world.run_with(&*command, End::Never);
     assert_eq!(trial.fault_of_resumption(&resumed, brokers, world), None, "{}", resumed.said);
+}
+
+#[test]
+fn a_stalled_machine_adds_no_moment_to_a_run() {
+    const LONGER_THAN_A_HEARTBEAT: Duration = Duration::from_secs(15);
+    let Trial { lab, start, line, .. } = Trial::new(json!({}), json!({}), "restart orders-kafka-1", Goal::Restart);
+    let (command, mut calm_end, mut stalled_end) = (lab.command(line), start.clone(), start);
+    let calm = calm_end.run_traced(&command, None, Trace::default());
+    let first_write = calm.moments.iter().position(|moment| *moment == Moment::Write).unwrap();
+    let stall = Event::Edit(|_| std::thread::sleep(LONGER_THAN_A_HEARTBEAT));
+    assert_eq!(stalled_end.run_disturbed(&command, first_write, stall).moments, calm.moments);
+    assert!(stalled_end == calm_end);
 }

@@ -1,5 +1,6 @@
 //! A [`Host`] that remembers what it has printed.
 
+use std::sync::mpsc::Receiver;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
@@ -31,6 +32,10 @@ impl Host for Transcript<'_> {
 
     fn sleep(&self, time: Duration) {
         self.host.sleep(time);
+    }
+
+    fn wait_in_background(&self, time: Duration, end: &Receiver<()>) -> bool {
+        self.host.wait_in_background(time, end)
     }
 
     fn is_interrupted(&self) -> bool {

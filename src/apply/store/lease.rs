@@ -7,7 +7,7 @@
 //! - [`Lease::check`] comes before each change, and passes only if the last renewal began less than [`TRUSTED`] ago. The
 //!   monotonic clock stands still while a laptop sleeps, and the wall clock can be set back, so both have to agree.
 
-use std::sync::mpsc::{Receiver, RecvTimeoutError};
+use std::sync::mpsc::Receiver;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -168,7 +168,7 @@ impl<'a> Lease<'a> {
 
     /// Renews the Lease, while this run has it, until the sender of `end` is dropped.
     pub fn beat(&self, end: &Receiver<()>) {
-        while end.recv_timeout(HEARTBEAT) == Err(RecvTimeoutError::Timeout) {
+        while self.host.wait_in_background(HEARTBEAT, end) {
             if self.renewal().began.is_some() {
                 // `check` meets the same error before the next change.
                 let _ = self.renew_once();

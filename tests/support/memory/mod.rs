@@ -13,6 +13,7 @@ pub mod trace;
 pub mod truth;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::mpsc::Receiver;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
@@ -214,6 +215,11 @@ impl Host for Memory {
         let mut state = self.state();
         state.time += time;
         state.witness.end_look();
+    }
+
+    /// The Lease gets no heartbeat, because its call would come at another moment in each run.
+    fn wait_in_background(&self, _: Duration, end: &Receiver<()>) -> bool {
+        end.recv().is_ok()
     }
 
     fn is_interrupted(&self) -> bool {
