@@ -8,9 +8,9 @@ use kube_verdict::references::{self, Scope};
 use kube_verdict::schema::{Fault, Minor, Resource, Schemas, resources};
 use kube_verdict::source::{Finding, Findings};
 use kube_verdict::yaml::Node;
-use rayon::prelude::*;
 
 use crate::manifest::{Manifests, Object};
+use crate::parallel;
 
 pub use crate::moved::in_check::*;
 
@@ -62,14 +62,14 @@ pub(crate) fn check_beside<T: Send>(
     minor: Minor,
     other: impl FnOnce(&[Object]) -> T + Send,
 ) -> (Option<Checked>, Findings, T) {
-    let (result, findings) = rayon::join(|| other(manifests.objects()), || judge(&manifests, minor));
+    let (result, findings) = parallel::join(|| other(manifests.objects()), || judge(&manifests, minor));
     ((!findings.has_errors()).then_some(Checked { manifests: Arc::new(manifests) }), findings, result)
 }
 
 fn judge(manifests: &Manifests, minor: Minor) -> Findings {
     let mut schemas = Schemas::new(vec![minor]);
     schemas.ignore_missing = true;
-    let nodes: Vec<Node> = manifests.objects().par_iter().map(|object| Node::from_json(&object.value)).collect();
+    let nodes: Vec<Node> = parallel::map(manifests.objects(), |object| Node::from_json(&object.value));
     let of = |(object, node)| resources(node).into_iter().flatten().map(move |resource| (object, resource));
     let (owners, all): (Vec<&Object>, Vec<Resource>) = manifests.objects().iter().zip(&nodes).flat_map(of).unzip();
     // The API server only warns of a variable that is set twice, but the next `kubectl apply` may drop either value.
@@ -85,7 +85,7 @@ fn judge(manifests: &Manifests, minor: Minor) -> Findings {
             .chain(size_fault(resource))
             .collect()
     };
-    let judged: Vec<Vec<Fault>> = all.par_iter().map(judge).collect();
+    let judged: Vec<Vec<Fault>> = parallel::map(&all, judge);
     let mut findings = Findings::default();
     let own =
         judged.into_iter().enumerate().flat_map(|(index, faults)| faults.into_iter().map(move |one| (index, one)));

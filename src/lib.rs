@@ -22,6 +22,7 @@ pub mod monitoring;
 mod moved;
 mod observe;
 pub mod overview;
+mod parallel;
 #[doc(hidden)]
 pub mod passwords;
 pub mod pipeline;

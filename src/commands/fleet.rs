@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 use anyhow::anyhow;
 use kube_verdict::source::{Finding, Findings, counted};
 use kube_verdict::verdict::Exceptions;
-use rayon::prelude::*;
 
 use super::folder::mark;
 use super::render::{judged, summary, waiting, with_kustomization, with_runner};
@@ -13,6 +12,7 @@ use super::{Failure, Output, exceptions, input};
 use crate::cli::{Input, Render};
 use crate::emit::{Fleet, Spool};
 use crate::observe::pod;
+use crate::parallel;
 use crate::reach::Reach;
 use crate::render::Templates;
 
@@ -34,7 +34,7 @@ pub fn run(args: &Render, folder: &Path, templates: &Templates, output: &mut Out
         let one = prepare(args, name, file, templates, &exceptions)?;
         Ok((one.identity, cluster_id(&one.checked), external_ids(&one.checked), spool.add(&one.checked)?, one.findings))
     };
-    let rendered: Vec<Result<_, Failure>> = files.par_iter().map(render).collect();
+    let rendered: Vec<Result<_, Failure>> = parallel::map(&files, render);
     // Collect all findings, so that a problem in the shared files is reported once.
     let mut findings = Findings::default();
     // Each subfolder is an environment, which may be a cluster of its own.

@@ -1,11 +1,11 @@
 use std::io::{self, Write};
 
 use kube_verdict::yaml;
-use rayon::prelude::*;
 
 use super::source_line;
 use crate::check::Checked;
 use crate::manifest::Object;
+use crate::parallel;
 
 /// Writes all objects as a stream of YAML documents for `kubectl apply -f -`, each with the name of its template.
 ///
@@ -17,6 +17,6 @@ pub fn stream(checked: &Checked, out: &mut dyn Write) -> io::Result<()> {
         yaml::write(&object.value, &mut text);
         text
     };
-    let documents: Vec<String> = checked.objects().par_iter().map(document).collect();
+    let documents: Vec<String> = parallel::map(checked.objects(), document);
     documents.iter().try_for_each(|text| out.write_all(text.as_bytes()))
 }

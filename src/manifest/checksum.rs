@@ -1,14 +1,14 @@
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::OnceLock;
+use std::sync::{Mutex, OnceLock, PoisonError};
 
 use kafka_verdict::dialect::cpgen as dialect;
 use kube_verdict::pod::{containers, items, pod_template_path, pod_volumes};
-use rayon::prelude::*;
 use serde_json::{Map, Value};
 use sha2::digest::Output;
 use sha2::{Digest, Sha256};
 
 use super::{Manifests, Object, effective, script};
+use crate::parallel;
 
 /// The pod annotation with the checksum of the ConfigMaps that the pods read at startup.
 pub const CHECKSUM_ANNOTATION: &str = dialect::CHECKSUM_ANNOTATION;
@@ -47,9 +47,9 @@ pub(crate) fn name_jobs(manifests: &mut Manifests) {
 
 /// The first half of [`stamp`].
 pub(crate) fn stamp_pods(manifests: &mut Manifests) {
-    let read = manifests.objects.par_iter().filter(|object| object.kind() == "ConfigMap" && !reloads(&object.value));
+    let read = manifests.objects.iter().filter(|object| object.kind() == "ConfigMap" && !reloads(&object.value));
     let all: ConfigMaps = read.map(|object| ((object.namespace(), object.name()), Content::of(object))).collect();
-    let checksums: Vec<_> = manifests.objects.par_iter().map(|object| checksum(object, &all)).collect();
+    let checksums: Vec<_> = parallel::map(&manifests.objects, |object| checksum(object, &all));
     let mut files = BTreeMap::new();
     for (object, checksum) in manifests.objects.iter_mut().zip(checksums) {
         if let Some(checksum) = checksum {
@@ -153,7 +153,7 @@ impl<'a> Content<'a> {
     /// Returns the hash of all files but the scripts, without comments.
     fn effective(&self) -> &Output<Sha256> {
         self.effective.get_or_init(|| {
-            let mut sha = Sha256::new_with_prefix(canonical(self.object.get("binaryData")));
+            let mut sha = hash_of_jars(&self.object["binaryData"]);
             for (name, text) in self.files().filter(|file| !is_script(file) && file.0 != CHECKSUM_FILE) {
                 add_file(&mut sha, name, &effective::content(name, text));
             }
@@ -166,6 +166,23 @@ impl<'a> Content<'a> {
         let data = self.object["data"].as_object().into_iter().flatten();
         data.filter_map(|(name, text)| Some((name.as_str(), text.as_str()?))).collect::<BTreeMap<_, _>>().into_iter()
     }
+}
+
+/// Returns a hash that has read the `binaryData` of a ConfigMap. The stages of a plan and the platforms of a fleet have the same
+/// few jars, and comparing them is much faster than hashing them.
+fn hash_of_jars(binary_data: &Value) -> Sha256 {
+    const MOST_KNOWN: usize = 16;
+    static KNOWN: Mutex<Vec<(Value, Sha256)>> = Mutex::new(Vec::new());
+    let known = || KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some((_, hash)) = known().iter().find(|(data, _)| data == binary_data) {
+        return hash.clone();
+    }
+
+    let hash = Sha256::new_with_prefix(canonical(Some(binary_data)));
+    let mut known = known();
+    known.truncate(MOST_KNOWN - 1);
+    known.insert(0, (binary_data.clone(), hash.clone()));
+    hash
 }
 
 fn is_script((name, _): &(&str, &str)) -> bool {

@@ -1,10 +1,10 @@
 use kube_verdict::drop_nulls;
 use kube_verdict::source::{Finding, Findings, Place, Source};
 use kube_verdict::yaml::{self, Document};
-use rayon::prelude::*;
 use serde_json::{Value, json};
 
 use super::Object;
+use crate::parallel;
 use crate::render::{Rendered, StaticFile, WithFiles};
 
 /// All objects of a platform.
@@ -39,8 +39,7 @@ impl Manifests {
             }
             (documents, source)
         };
-        let read: Vec<_> = rendered.into_par_iter().map(read).collect();
-        for (documents, source) in read {
+        for (documents, source) in parallel::map(rendered, read) {
             match documents {
                 Err(broken) => findings.extend(broken),
                 Ok(documents) => {

@@ -3,7 +3,6 @@ use std::borrow::Cow;
 use indexmap::IndexMap;
 use kube_verdict::schema::Minor;
 use kube_verdict::source::{Findings, Place};
-use rayon::prelude::*;
 use serde::{Serialize, Serializer};
 
 use super::binding::{self, BindingSecret};
@@ -20,6 +19,7 @@ use super::security::{self, Certificate};
 use super::task::{Planned, Task};
 use super::values::Values;
 use super::{exposure, external, mirror, monitoring, surroundings, wiring};
+use crate::parallel;
 use crate::values::Tree;
 
 /// A resolved platform. From here on, the values cannot cause errors.
@@ -138,7 +138,7 @@ pub(crate) fn resolve_planned(
         deployed.iter_mut().for_each(|instance| protect(&context, component, instance));
         (component, deployed, found)
     };
-    for (component, deployed, found) in COMPONENTS.par_iter().map(resolve).collect::<Vec<_>>() {
+    for (component, deployed, found) in parallel::map(COMPONENTS.iter(), resolve) {
         findings.extend(found);
         needs_license |= !deployed.is_empty() && component.license == License::Always;
         instances.extend(deployed);

@@ -29,6 +29,7 @@ use crate::values::{Formats, Tree, from_value};
 /// The values of one Confluent Platform in one namespace. An empty file means all defaults.
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+#[schemars(!default, transform = super::part::settings::add_defaults::<Values>)]
 pub struct Values {
     /// Name of the platform. All object names begin with it. `--name` overrides it.
     pub name: PlatformName,

@@ -19,6 +19,7 @@ use crate::manifest::{
 use crate::model::resolved::{PLATFORM_LABEL, scripts};
 use crate::model::task::Planned;
 use crate::model::{FORMATS, PlacedPatch, Platform, Values, resolve_planned};
+use crate::parallel;
 use crate::render::{self, Templates};
 use crate::values::{Node, Tree, layer, parse, read};
 pub(crate) use kafka::accepted;
@@ -132,7 +133,7 @@ fn objects(platform: &Platform, written: Option<Written>, templates: &Templates)
         let typed = json!(values);
         (carried::sections(tree, &typed), typed, staged)
     };
-    let (manifests, carried) = rayon::join(
+    let (manifests, carried) = parallel::join(
         || Manifests::parse_with_files(render::render_beside_files(platform, templates)?),
         || written.map(carry),
     );

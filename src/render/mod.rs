@@ -10,12 +10,12 @@ mod templates;
 use std::borrow::Cow;
 
 use kube_verdict::source::{Finding, Findings, Place, Source};
-use rayon::prelude::*;
 use serde_json::Map;
 use tera::{Context, Tera, Value};
 
 use crate::model::Platform;
 use crate::model::resolved::{TemplateObject, scripts};
+use crate::parallel;
 pub use engine::parse;
 pub(crate) use files::StaticFile;
 pub use rendered::Rendered;
@@ -37,7 +37,7 @@ pub(crate) fn render_beside_files(platform: &Platform, templates: &Templates) ->
 }
 
 fn render_all(platform: &Platform, templates: &Templates, inlines_files: bool) -> Result<Vec<WithFiles>, Findings> {
-    let (shared, jobs) = rayon::join(|| Value::from_serializable(platform), || jobs(platform, templates));
+    let (shared, jobs) = parallel::join(|| Value::from_serializable(platform), || jobs(platform, templates));
     let own;
     let engine = if templates.is_built_in() {
         engine::BUILT_IN.as_ref()
@@ -48,7 +48,7 @@ fn render_all(platform: &Platform, templates: &Templates, inlines_files: bool) -
     let engine = engine.map_err(|error| refused(error, templates))?;
     let mut findings = Findings::default();
     let mut rendered = Vec::with_capacity(jobs.len());
-    let texts: Vec<_> = jobs.par_iter().map(|job| job.render(engine, &shared, templates, inlines_files)).collect();
+    let texts = parallel::map(&jobs, |job| job.render(engine, &shared, templates, inlines_files));
     for text in texts {
         match text {
             Ok(text) => rendered.push(text),
@@ -78,7 +78,7 @@ fn jobs<'a>(platform: &'a Platform, templates: &Templates) -> Vec<Job<'a>> {
         }
     };
     jobs.push(job("part", scripts::FOLDER, None, &platform.shared_scripts));
-    let values: Vec<Value> = platform.instances.par_iter().map(Value::from_serializable).collect();
+    let values: Vec<Value> = parallel::map(&platform.instances, Value::from_serializable);
     for (instance, value) in platform.instances.iter().zip(values) {
         let own = instance.objects.iter();
         jobs.extend(own.map(|object| job(instance.component, &instance.folder, Some(value.clone()), object)));

@@ -14,6 +14,7 @@ use crate::support::binary::project;
 type Table = &'static [(&'static str, &'static [&'static str])];
 
 const CPGEN: Table = &[
+    ("parallel", &[]),
     ("reach", &[]),
     ("rules", &[]),
     ("terminal", &["passwords"]),
@@ -21,16 +22,16 @@ const CPGEN: Table = &[
     ("monitoring", &[]),
     ("renamed", &["values"]),
     ("passwords", &["values"]),
-    ("model", &["values", "passwords", "monitoring", "renamed"]),
-    ("render", &["model", "reach", "renamed"]),
-    ("manifest", &["model", "render"]),
-    ("check", &["manifest"]),
-    ("pipeline", &["values", "passwords", "renamed", "model", "render", "manifest", "check"]),
+    ("model", &["parallel", "values", "passwords", "monitoring", "renamed"]),
+    ("render", &["parallel", "model", "reach", "renamed"]),
+    ("manifest", &["parallel", "model", "render"]),
+    ("check", &["parallel", "manifest"]),
+    ("pipeline", &["parallel", "values", "passwords", "renamed", "model", "render", "manifest", "check"]),
     ("change", &["values", "passwords", "model"]),
     ("secrets", &["model"]),
     ("import", &["values", "model", "secrets"]),
     ("overview", &["model", "manifest", "check", "secrets"]),
-    ("emit", &["passwords", "manifest", "check", "terminal"]),
+    ("emit", &["parallel", "passwords", "manifest", "check", "terminal"]),
     ("chart", &["model", "manifest", "check", "pipeline", "emit"]),
     (
         "plan",
@@ -49,12 +50,13 @@ const CPGEN: Table = &[
         ],
     ),
     ("host", &["terminal"]),
-    ("cluster", &["terminal", "host", "passwords", "manifest"]),
+    ("cluster", &["parallel", "terminal", "host", "passwords", "manifest"]),
     ("roller", &[]),
     ("observe", &["passwords", "monitoring", "model", "manifest", "overview", "cluster", "roller"]),
     (
         "apply",
         &[
+            "parallel",
             "terminal",
             "host",
             "passwords",
@@ -72,11 +74,12 @@ const CPGEN: Table = &[
             "observe",
         ],
     ),
-    ("unstable", &["monitoring", "cluster", "roller", "observe"]),
+    ("unstable", &["passwords", "monitoring", "cluster", "roller", "observe"]),
     ("cli", &["import", "emit"]),
     (
         "commands",
         &[
+            "parallel",
             "reach",
             "renamed",
             "rules",

@@ -7,7 +7,6 @@
 //! - No other failure of the history stops a run, because the run may be a repair.
 
 use kube_verdict::verdict::Exceptions;
-use rayon::prelude::*;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
@@ -19,6 +18,7 @@ use crate::change::keys::{KeyEdit, key_edits};
 use crate::change::risks::unplannable;
 use crate::manifest::{Object, is_carried_values};
 use crate::observe::history::{self, Outcome, Revision};
+use crate::parallel;
 use crate::passwords::scrub;
 use crate::plan::format::Rollback;
 use crate::plan::{self, Request, Saved, Side};
@@ -28,8 +28,8 @@ const MOST_CHANGES: usize = 50;
 
 pub fn digest(objects: &[Object]) -> String {
     let mut hash = Sha256::new();
-    let compared = objects.par_iter().map(|object| &object.value).filter(|object| !is_carried_values(object));
-    let mut texts: Vec<Vec<u8>> = compared.map(|object| serde_json::to_vec(object).unwrap_or_default()).collect();
+    let compared = objects.iter().map(|object| &object.value).filter(|object| !is_carried_values(object));
+    let mut texts: Vec<Vec<u8>> = parallel::map(compared, |object| serde_json::to_vec(object).unwrap_or_default());
     // A folder and a render have their objects in different orders.
     texts.sort();
     texts.iter().for_each(|text| hash.update(text));

@@ -8,7 +8,6 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use kube_verdict::source::{counted, visible};
 use kube_verdict::yaml;
-use rayon::prelude::*;
 use serde_json::{Value, json};
 use time::OffsetDateTime;
 
@@ -22,6 +21,7 @@ use crate::manifest::json::text;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::live::Pod;
 use crate::observe::{self, pod, record};
+use crate::parallel;
 use crate::passwords::Scrubber;
 
 /// The version of the layout of the archive.
@@ -152,7 +152,7 @@ impl Material {
                 requests.extend(has_ended_before.then_some(Logs { is_previous: true, ..current }));
             }
         }
-        let logs: Vec<_> = requests.par_iter().map(|request| kubectl.logs(request)).collect();
+        let logs: Vec<_> = parallel::map(&requests, |request| kubectl.logs(request));
         for (request, log) in requests.iter().zip(logs) {
             let ending = if request.is_previous { "previous.log" } else { "log" };
             let path = format!("logs/{}/{}.{ending}", request.pod, request.container.unwrap_or_default());

@@ -16,7 +16,6 @@ use kube_verdict::schema::{resources, without_secrets};
 use kube_verdict::source::{Findings, Source, visible};
 use kube_verdict::verdict::{Examined, Examiner, FolderFaults, Outcome, Status, Verdict};
 use kube_verdict::yaml::parse;
-use rayon::prelude::*;
 
 use super::files::{self, File};
 use super::input::wrong_flag;
@@ -24,6 +23,7 @@ use super::kustomize::Kustomizations;
 use super::repository::{LeftOut, Reader, is_built_in_kind, is_of_program};
 use super::{Failure, Output, values};
 use crate::cli::{Input, Validate};
+use crate::parallel;
 use unchecked::Unchecked;
 
 /// Validates the manifests and reports the findings.
@@ -159,7 +159,10 @@ fn folder_faults(all: &[(&File, std::io::Result<Judged>)]) -> Vec<(usize, Folder
         folders.into_values().filter(|indexes| indexes.len() > 1 && bytes(indexes) <= MOST_LINKED_BYTES),
     );
     // One file starts no threads.
-    if folders.is_empty() { Vec::new() } else { folders.par_iter().flat_map_iter(of_folder).collect() }
+    if folders.is_empty() {
+        return Vec::new();
+    }
+    parallel::map(&folders, |folder| Vec::from_iter(of_folder(folder))).into_iter().flatten().collect()
 }
 
 /// Lets the findings of a file keep only the lines that they show. Otherwise each file with a finding would stay in memory.
@@ -304,7 +307,7 @@ fn verdict<'a>(
         }
         all
     } else {
-        files.par_iter().map(|file| (file, judged(examiner, file, kustomizations))).collect()
+        parallel::map(files, |file| (file, judged(examiner, file, kustomizations)))
     };
     let mut pod_security = PodSecurity::default();
     for Judged { examined: one, .. } in all.iter_mut().filter_map(|(_, one)| one.as_mut().ok()) {
@@ -314,20 +317,19 @@ fn verdict<'a>(
     // Large definitions take long to convert, and many repositories have no custom resources beside them.
     let has_definitions = has(|one| one.defines) && has(|one| one.unknown);
     let defined: Vec<Crd> = if has_definitions {
-        let defining = all.par_iter().filter(|(_, one)| one.as_ref().is_ok_and(|one| one.examined.defines));
-        defining.flat_map_iter(|(file, _)| defined_in(file)).collect()
+        let defining = all.iter().filter(|(_, one)| one.as_ref().is_ok_and(|one| one.examined.defines));
+        parallel::map(defining, |(file, _)| defined_in(file)).into_iter().flatten().collect()
     } else {
         Vec::new()
     };
     let is_open =
         |one: &Examined| has_definitions && one.unknown || files.len() > 1 && pod_security.knows(&one.pods_in);
-    let mut open: Vec<_> =
-        all.iter_mut().filter(|(_, one)| one.as_ref().is_ok_and(|one| is_open(&one.examined))).collect();
+    let open: Vec<_> = all.iter_mut().filter(|(_, one)| one.as_ref().is_ok_and(|one| is_open(&one.examined))).collect();
     if !open.is_empty() {
         examiner.schemas.add(defined);
         examiner.pod_security.extend(pod_security);
         let examiner = &*examiner;
-        open.par_iter_mut().for_each(|(file, one)| *one = judged(examiner, file, kustomizations));
+        parallel::map(open, |(file, one)| *one = judged(examiner, file, kustomizations));
     }
     let mut policies = Policies::default();
     all.iter()
@@ -340,9 +342,8 @@ fn verdict<'a>(
         }
         examiner.policies = policies;
         let examiner = &*examiner;
-        all.par_iter_mut()
-            .filter(|(_, one)| one.is_ok())
-            .for_each(|(file, one)| *one = judged(examiner, file, kustomizations));
+        let readable = all.iter_mut().filter(|(_, one)| one.is_ok());
+        parallel::map(readable, |(file, one)| *one = judged(examiner, file, kustomizations));
     }
     for (index, faults) in if examiner.schemas.rules { folder_faults(&all) } else { Vec::new() } {
         all[index].1 = judged_in_folder(examiner, all[index].0, kustomizations, Some(faults));

@@ -4,12 +4,11 @@ use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
-use rayon::prelude::*;
-
 use super::file::OutputFile;
 use super::lock::Lock;
 use super::{DirectoryError, Plan, Written, attributes, listing, paths, text};
 use crate::check::Checked;
+use crate::parallel;
 
 /// Texts of platforms that are complete, while others are still being rendered. If one of those fails, nothing is
 /// written. The texts are in a temporary file without a name, because a thousand platforms would take a hundred
@@ -99,7 +98,7 @@ impl<'a> Fleet<'a> {
         let lock = Lock::take(dir, waits)?;
         let check = |(platform, files): (&String, &Spooled)| Plan::new(dir, platform, &files.paths).map(drop);
         // Collect all results first, so that the first error in order is reported, whatever thread finishes first.
-        let checked: Vec<Result<(), DirectoryError>> = platforms.par_iter().map(check).collect();
+        let checked: Vec<Result<(), DirectoryError>> = parallel::map(platforms, check);
         checked.into_iter().collect::<Result<(), _>>()?;
         let mut gone = listing::read(dir, listing::PLATFORMS)?;
         gone.retain(|platform| !platforms.contains_key(platform));
@@ -135,7 +134,7 @@ impl<'a> Fleet<'a> {
             }
             Ok(written)
         };
-        let written: Vec<Result<Written, DirectoryError>> = self.platforms.par_iter().map(write).collect();
+        let written: Vec<Result<Written, DirectoryError>> = parallel::map(self.platforms, write);
         let mut all = Written::default();
         for one in written {
             let one = one?;

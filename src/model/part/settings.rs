@@ -1,6 +1,24 @@
 //! The settings that all components have, and the macro that declares the settings of one component. These are macros
 //! because serde's `flatten` loses the positions that error messages need.
 
+use schemars::Schema;
+use serde::Serialize;
+use serde_json::Value;
+
+/// Does for the JSON Schema of `T` what `serde(default)` does: each field gets its default, and none is required. For a large
+/// struct, the code that schemars derives for this takes seconds to compile.
+pub(crate) fn add_defaults<T: Default + Serialize>(schema: &mut Schema) {
+    let Ok(Value::Object(defaults)) = serde_json::to_value(T::default()) else { return };
+
+    let fields = schema.ensure_object();
+    fields.shift_remove("required");
+    for (name, default) in defaults {
+        if let Some(property) = fields.get_mut("properties").and_then(|properties| properties.get_mut(name)) {
+            property["default"] = default;
+        }
+    }
+}
+
 /// Lists the settings that all components have. A new one needs only an entry here: documentation, name, type, and the
 /// default, which a component can replace.
 ///
@@ -116,6 +134,7 @@ macro_rules! component_struct {
         $(#[$doc])*
         #[derive(Clone, Debug, PartialEq, serde::Deserialize, serde::Serialize, schemars::JsonSchema)]
         #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+        #[schemars(!default, transform = part::settings::add_defaults::<$name>)]
         pub struct $name {
             // The second attribute is never there. It makes the macro repeat the first one for each `@server`.
             $( $( #[cfg($serves)] #[cfg_attr(any(), doc = stringify!($first_of))] )? $(#[$first_doc])* pub $first: $first_type, )*
