@@ -12,3 +12,8 @@ pub use crate::roller::replacement::Replacement;
 pub fn look(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Platform> {
     Ok(Sight::read(kubectl, namespace, platform, &[], Depth::Clients)?.platform)
 }
+
+/// Scrubs a text as a new process does, whatever patterns this one has compiled.
+pub fn scrub_first_text(text: &str) -> Option<String> {
+    crate::passwords::scrub_first_text(text)
+}

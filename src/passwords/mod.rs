@@ -6,6 +6,7 @@
 mod archive;
 mod excerpts;
 mod fields;
+mod pattern;
 mod places;
 mod property;
 mod text;
@@ -17,7 +18,7 @@ pub(crate) use places::{Secret, places, withhold};
 pub use property::holds_secret;
 pub(crate) use property::looks_secret;
 pub use text::scrub;
-pub(crate) use text::{first_secret, scrub_messages, scrub_prompt, starred};
+pub(crate) use text::{first_secret, scrub_first_text, scrub_messages, scrub_prompt, starred};
 
 /// Stands for a secret in a log, a message or a report.
 pub(crate) const REDACTED: &str = "(redacted)";

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use regex::bytes::Regex;
+use super::pattern::Pattern;
 
 /// True if the value of the property is surely a password. A reference to one (`${file:...}`) does not count.
 ///
@@ -115,7 +115,7 @@ fn without_references(value: &str) -> String {
 fn has_secret_part(value: &str) -> bool {
     const WORD: &str =
         "(?:password|passwd|pwd|passphrase|secret|token|signature|(?:api|access|account|private|secret)[_-]?key)";
-    static PARTS: LazyLock<Option<Regex>> = LazyLock::new(|| {
+    static PARTS: LazyLock<Vec<Pattern>> = LazyLock::new(|| {
         let parts = [
             r"://[^/@\s:]*:[^/?@\s,;]+@",
             r"jdbc:oracle:\w+:[^/@:\s]+/[^@]+@",
@@ -128,11 +128,19 @@ fn has_secret_part(value: &str) -> bool {
             r"://\w{20,}@|^\w+:[^@\s]+@tcp\(",
             r"discord\.com/api/webhooks/.|\.webhook\.office\.com/.|api\.telegram\.org/bot\d",
         ];
-        Regex::new(&format!("(?i-u){}", parts.join("|"))).ok()
+        parts.iter().map(|part| Pattern::new((*part).to_owned())).collect()
     });
-    // Most values are numbers and names, and the pattern takes time to compile.
-    is_token(value)
-        || value.contains([':', '=', ' ']) && PARTS.as_ref().is_some_and(|parts| parts.is_match(value.as_bytes()))
+    if is_token(value) {
+        return true;
+    }
+    // Most values are numbers and names.
+    if !value.contains([':', '=', ' ']) {
+        return false;
+    }
+
+    let lowercase = value.to_ascii_lowercase();
+    let mut candidates = PARTS.iter().filter_map(|part| part.for_text(&lowercase).ok().flatten());
+    candidates.any(|part| part.is_match(value.as_bytes()))
 }
 
 /// True for a JSON Web Token, such as a license of Confluent, and for the tokens of well-known services.

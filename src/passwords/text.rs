@@ -7,16 +7,19 @@ use regex::bytes::Regex;
 use serde_json::Value;
 
 use super::REDACTED;
+use super::pattern::{Broken, Pattern};
 
 /// The patterns of one kind each.
 #[derive(Default)]
 struct Patterns {
-    before: Vec<Regex>,
-    group: Vec<Regex>,
-    keep: Vec<Regex>,
+    before: Vec<Pattern>,
+    group: Vec<Pattern>,
+    keep: Vec<Pattern>,
 }
 
-static PATTERNS: LazyLock<Option<Patterns>> = LazyLock::new(|| {
+static PATTERNS: LazyLock<Patterns> = LazyLock::new(read_patterns);
+
+fn read_patterns() -> Patterns {
     let (mut patterns, mut name) = (Patterns::default(), "");
     for (kind, pattern) in include_str!("patterns.txt").lines().filter_map(|line| line.split_once(' ')) {
         let list = match kind {
@@ -29,15 +32,20 @@ static PATTERNS: LazyLock<Option<Patterns>> = LazyLock::new(|| {
             }
             _ => continue,
         };
-        list.push(Regex::new(&format!("(?i-u){}", pattern.replace("<name>", name))).ok()?);
+        list.push(Pattern::new(pattern.replace("<name>", name)));
     }
-    Some(patterns)
-});
+    patterns
+}
 
 /// Returns the text with `(redacted)` in place of each secret. All else stays, also line breaks and quotes, so that a log can still
 /// be parsed. A second call changes nothing.
 pub fn scrub(text: &str) -> String {
-    without(secrets(text.as_bytes()), text)
+    without(secrets(text), text)
+}
+
+/// Like [`scrub`] in a new process, which has compiled no pattern yet. `None` if a pattern is broken.
+pub(crate) fn scrub_first_text(text: &str) -> Option<String> {
+    search(text, &read_patterns()).ok().map(|secrets| without(secrets, text))
 }
 
 /// Like [`scrub`], for what a credential plugin prints. The query of a link stays, because the user has to open it.
@@ -46,7 +54,7 @@ pub(crate) fn scrub_prompt(text: &str) -> String {
     let mut is_query = vec![false; text.len()];
     let links = LINKS.iter().flat_map(|links| links.captures_iter(text.as_bytes()));
     links.filter_map(|link| link.get(1)).for_each(|query| is_query[query.range()].fill(true));
-    let mut found = secrets(text.as_bytes());
+    let mut found = secrets(text);
     found.retain(|secret| is_query.get(secret.start) != Some(&true));
     without(found, text)
 }
@@ -77,7 +85,7 @@ fn without(secrets: Vec<Range<usize>>, text: &str) -> String {
 /// Returns the text with a star for each byte of a secret, so that positions in it stay valid.
 pub(crate) fn starred(text: &str) -> String {
     let mut shown = text.to_owned();
-    for secret in secrets(text.as_bytes()) {
+    for secret in secrets(text) {
         let whole = shown.floor_char_boundary(secret.start)..shown.ceil_char_boundary(secret.end);
         shown.replace_range(whole.clone(), &"*".repeat(whole.len()));
     }
@@ -102,23 +110,39 @@ pub(crate) fn scrub_messages(value: &mut Value) {
 
 /// Returns the byte at which the first secret begins.
 pub(crate) fn first_secret(text: &str) -> Option<usize> {
-    secrets(text.as_bytes()).first().map(|secret| secret.start)
+    secrets(text).first().map(|secret| secret.start)
 }
 
-/// Returns the secrets in the order of their starts.
-fn secrets(text: &[u8]) -> Vec<Range<usize>> {
-    let Some(patterns) = PATTERNS.as_ref() else { return Vec::from_iter(std::iter::once(0..text.len())) };
+/// Returns the secrets in the order of their starts. If a pattern is broken, the whole text counts as one.
+fn secrets(text: &str) -> Vec<Range<usize>> {
+    search(text, &PATTERNS).unwrap_or_else(|Broken| Vec::from_iter(std::iter::once(0..text.len())))
+}
+
+/// Returns those of the patterns that may match a text, which is given in lower case.
+fn candidates<'p>(patterns: &'p [Pattern], lowercase: &str) -> Result<Vec<&'p Regex>, Broken> {
+    patterns.iter().filter_map(|pattern| pattern.for_text(lowercase).transpose()).collect()
+}
+
+fn search(text: &str, patterns: &Patterns) -> Result<Vec<Range<usize>>, Broken> {
+    let lowercase = text.to_ascii_lowercase();
+    let text = text.as_bytes();
+
     let mut found: Vec<Range<usize>> = Vec::new();
-    for pattern in &patterns.group {
+    for pattern in candidates(&patterns.group, &lowercase)? {
         found.extend(pattern.captures_iter(text).filter_map(|all| Some(all.get(1)?.range())));
     }
-    let marks: Vec<Vec<usize>> =
-        patterns.before.iter().map(|pattern| pattern.find_iter(text).map(|mark| mark.end()).collect()).collect();
-    if found.is_empty() && marks.iter().all(Vec::is_empty) {
-        return found;
+    let mut marks: Vec<Vec<usize>> = Vec::new();
+    for pattern in candidates(&patterns.before, &lowercase)? {
+        marks.push(pattern.find_iter(text).map(|mark| mark.end()).collect());
     }
+    if found.is_empty() && marks.iter().all(Vec::is_empty) {
+        return Ok(found);
+    }
+
     let mut is_kept = vec![false; text.len() + 1];
-    patterns.keep.iter().flat_map(|pattern| pattern.find_iter(text)).for_each(|kept| is_kept[kept.range()].fill(true));
+    for pattern in candidates(&patterns.keep, &lowercase)? {
+        pattern.find_iter(text).for_each(|kept| is_kept[kept.range()].fill(true));
+    }
     found.retain(|secret| !is_kept[secret.start]);
     for starts in marks {
         let mut done = 0;
@@ -132,7 +156,7 @@ fn secrets(text: &[u8]) -> Vec<Range<usize>> {
     }
     found.retain(|secret| !secret.is_empty());
     found.sort_by_key(|secret| secret.start);
-    found
+    Ok(found)
 }
 
 /// Returns the value that begins at `start`, without its quotes. These are escaped if the text is itself quoted.

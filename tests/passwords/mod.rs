@@ -30,7 +30,9 @@ fn the_examples_lose_exactly_their_secrets() {
     for example in examples.iter().map(|line| line.replace('¶', "\n")) {
         let parts = example.split(['«', '»']).enumerate();
         let scrubbed: String = parts.map(|(at, part)| if at % 2 == 0 { part } else { "(redacted)" }).collect();
-        assert_eq!(scrub(&example.replace(['«', '»'], "")), scrubbed);
+        let text = example.replace(['«', '»'], "");
+        assert_eq!(scrub(&text), scrubbed);
+        assert_eq!(cpgen::unstable::scrub_first_text(&text).as_ref(), Some(&scrubbed));
         assert_eq!(scrub(&scrubbed), scrubbed);
     }
 }
