@@ -1,6 +1,8 @@
 //! The static files of ConfigMaps: scripts, rules and jars.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -37,15 +39,26 @@ pub(super) fn read(object: &mut Cow<TemplateObject>, templates: &Templates) -> R
         let jar = path.strip_suffix("/cpgen.jar").and_then(Jar::in_folder);
         let (jar, bytes) = jar.zip(Templates::binary(&path)).ok_or_else(missing)?;
         let annotations = &mut object.to_mut().annotations;
-        for (name, text) in
-            [("cpgen.dev/jar-sha256", format!("{:x}", Sha256::digest(bytes))), ("cpgen.dev/jar-source", jar.source())]
-        {
+        for (name, text) in [("cpgen.dev/jar-sha256", sha256(jar, bytes)), ("cpgen.dev/jar-source", jar.source())] {
             annotations.entry(name.into()).and_modify(|list| *list += &format!(",{text}")).or_insert(text);
         }
         files.push(StaticFile { field: "binaryData", key, content: STANDARD.encode(bytes) });
     }
     forbid_substitution(object, &files);
     Ok(files)
+}
+
+/// Returns the checksum of a built-in jar. Several ConfigMaps have the same jar, and a plan renders each of them many times.
+fn sha256(jar: &Jar, bytes: &[u8]) -> String {
+    static KNOWN: Mutex<BTreeMap<&str, String>> = Mutex::new(BTreeMap::new());
+    let known = || KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some(checksum) = known().get(jar.folder) {
+        return checksum.clone();
+    }
+
+    let checksum = format!("{:x}", Sha256::digest(bytes));
+    known().insert(jar.folder, checksum.clone());
+    checksum
 }
 
 /// Keeps Flux's `postBuild` away from a ConfigMap with `${...}` or `$$`, which belong to bash, Kafka or Grafana.

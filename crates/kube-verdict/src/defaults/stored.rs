@@ -14,13 +14,33 @@ pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration
 /// their canonical form. Fields that the API server writes itself (`status`, `resourceVersion`, ...) are removed.
 /// Built-in custom resources get the defaults of their definition. Objects of unknown kinds lose only nulls and these fields.
 pub fn stored(object: &Value, api_version: &str, kind: &str, minor: Minor) -> Value {
-    let mut object = object.clone();
+    let mut object = without_managed_fields(object);
     drop_nulls(&mut object);
     fill(&mut object, api_version, kind, minor);
     if let Some(schema) = WellKnown::find(api_version, kind).and_then(|definition| definition.schema.as_ref()) {
         object = with_defaults(&Node::from_json(&object), schema.root()).to_json();
     }
     tidied(object, api_version, kind, minor)
+}
+
+/// Returns a copy of an object without its `managedFields`, which are half of a live object.
+fn without_managed_fields(object: &Value) -> Value {
+    let Some(Value::Object(metadata)) = object.get("metadata").filter(|found| found.get("managedFields").is_some())
+    else {
+        return object.clone();
+    };
+
+    let mut copy = Map::new();
+    for (field, value) in object.as_object().into_iter().flatten() {
+        let value = if field == "metadata" {
+            let kept = metadata.iter().filter(|(name, _)| *name != "managedFields");
+            kept.map(|(name, value)| (name.clone(), value.clone())).collect()
+        } else {
+            value.clone()
+        };
+        copy.insert(field.clone(), value);
+    }
+    Value::Object(copy)
 }
 
 /// Removes every map entry that is null. The API server treats them as absent.

@@ -55,16 +55,15 @@ fn merge(kind: &str, old: &Value, stored: &Value, mut applied: Value) -> Value {
 }
 
 /// Adds to `new` the values that `stored` has and `written` does not have.
-fn carry(kind: &str, fields: &mut Vec<String>, written: &Value, stored: &Value, new: &mut Value) {
-    let names: Vec<&str> = fields.iter().map(String::as_str).collect();
+fn carry<'s>(kind: &str, fields: &mut Vec<&'s str>, written: &Value, stored: &'s Value, new: &mut Value) {
     match (stored, new) {
         (Value::Object(stored), Value::Object(new)) => {
-            let retained = retains_keys(kind, &names) && *written != Value::Object(new.clone());
+            let retained = retains_keys(kind, fields) && written.as_object() != Some(new);
             let nothing = Map::new();
             let written = written.as_object().unwrap_or(&nothing);
             for (name, value) in stored {
                 let before = written.get(name).filter(|value| !value.is_null());
-                fields.push(name.clone());
+                fields.push(name);
                 match new.get_mut(name) {
                     Some(after) if !after.is_null() => {
                         carry(kind, fields, before.unwrap_or(&Value::Null), value, after);
@@ -78,9 +77,9 @@ fn carry(kind: &str, fields: &mut Vec<String>, written: &Value, stored: &Value, 
             }
         }
         (Value::Array(stored), Value::Array(new)) => {
-            let Keying::By(pointers) = merge_keying(kind, &names) else { return };
+            let Keying::By(pointers) = merge_keying(kind, fields) else { return };
             let Some(before) = labels(stored, pointers) else { return };
-            if names.last().is_some_and(|name| MAY_REPEAT.contains(name)) {
+            if fields.last().is_some_and(|name| MAY_REPEAT.contains(name)) {
                 once_each(new, pointers);
             }
             let Some(after) = labels(new, pointers) else { return };

@@ -163,6 +163,14 @@ fn outcome(id: Id, mut old: Option<Object>, mut new: Option<Object>, schemas: &S
     let mut changes = Vec::new();
     let mut refusals = Vec::new();
     let status = match (&mut old, &mut new) {
+        // Most objects are the same on both sides. The server does change a pod that is applied again: see `label_keys`.
+        (Some(old), Some(new)) if id.kind != "Pod" && old.written == new.written && old.stored == new.stored => {
+            updates::dropped(&id, None, &mut old.stored, minor);
+            updates::dropped(&id, Some(&old.stored), &mut new.stored, minor);
+            unified(&mut old.stored, &old.api_version, &id.kind);
+            unified(&mut new.stored, &new.api_version, &id.kind);
+            Status::Unchanged
+        }
         (Some(old), Some(new)) => {
             let mut applied = applied(old, new);
             updates::keep(&id, &old.stored, &mut applied);
