@@ -1,7 +1,7 @@
 //! Types are judged as the API server's Go types decode them. Go's strict decoder and cpgen read the same objects:
 //! every field of every kind that the server serves, with many wrong values.
 //!
-//! `CPGEN_LONG=1 cargo test --test proof -- decoding` runs thirty times as many mutants.
+//! `CPGEN_SWEEP=all cargo test --test proof -- decoding` runs thirty times as many mutants.
 
 mod mutants;
 
@@ -16,6 +16,7 @@ use serde_json::Value;
 use crate::go;
 use crate::readback::decoded;
 use crate::support::binary::project;
+use crate::support::sweep;
 
 trials![types_are_judged_as_go_decodes_them];
 
@@ -73,7 +74,7 @@ fn types_are_judged_as_go_decodes_them() {
     let fixtures = fixtures();
     assert!(fixtures.len() > 80, "{} fixtures", fixtures.len());
     // A prime number, so that every value is tried in many different fields.
-    let step = if std::env::var_os("CPGEN_LONG").is_some() { 97 } else { 2999 };
+    let step = sweep::pick(2999, 2999, 97);
     let mut all: Vec<Value> = fixtures.clone();
     let mut count = 0;
     // The small objects have one field of each text format, so all of their mutants are tried.

@@ -2,7 +2,7 @@
 //! they differ, Go's strict decoder, which the API server uses, agrees with cpgen, or the difference is about a
 //! required field.
 //!
-//! `CPGEN_LONG=1 cargo test --test proof -- kubeconform` tests ten times as many.
+//! `CPGEN_SWEEP=all cargo test --test proof -- kubeconform` tests ten times as many.
 
 pub mod peer;
 
@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 
 use crate::readback::decoded;
 use crate::support::binary::{executable, project, repository};
+use crate::support::sweep;
 
 trials![
     every_flag_and_every_defect_has_a_test;
@@ -102,7 +103,7 @@ fn judged(command: &mut Command) -> BTreeMap<String, (bool, String)> {
 
 fn verdicts_agree_but_where_the_server_sides_with_cpgen() {
     let goldens = goldens();
-    let count = if std::env::var_os("CPGEN_LONG").is_some() { 24_000 } else { 2_400 };
+    let count = sweep::pick(2_400, 2_400, 24_000);
     let mutants = (0..count).map(|seed| mutated(&goldens[seed * 31 % goldens.len()], seed));
     let objects: Vec<Value> = goldens.iter().cloned().chain(mutants).collect();
     let folder = work().join("corpus");

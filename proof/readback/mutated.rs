@@ -17,6 +17,7 @@ use super::kubectl_takes;
 use crate::differential::random::Random;
 use crate::differential::seed;
 use crate::support::binary::repository;
+use crate::support::sweep;
 
 trials![mutated_documents_are_what_kubectl_takes];
 
@@ -143,7 +144,7 @@ fn wrong(differences: Vec<Difference>) -> impl Iterator<Item = String> {
 fn mutated_documents_are_what_kubectl_takes() {
     const AT_ONCE: usize = 20_000;
     let number = |name: &str| std::env::var(name).ok().map(|text| text.parse::<u64>().expect("a number"));
-    let count = number("CPGEN_MUTANTS").unwrap_or(100_000) as usize;
+    let count = number("CPGEN_MUTANTS").unwrap_or(sweep::pick(5_000, 20_000, 100_000)) as usize;
     let mut random = Random::new(number("CPGEN_SEED").unwrap_or(1));
     let documents = documents();
     let (mut taken, mut ignored, mut differences) = (0, 0, Vec::new());

@@ -13,15 +13,12 @@ use crate::support::binary::project;
 const CRATES: [&str; 3] = ["cpgen", "kafka_verdict", "kube_verdict"];
 
 pub fn trials() -> Vec<Trial> {
-    let folders = fs::read_dir(project("tests/releases")).expect("a folder").flatten();
-    let mut releases: Vec<String> =
-        folders.filter(|entry| entry.path().is_dir()).map(|entry| entry.file_name().to_string_lossy().into()).collect();
-    releases.sort();
+    let list = fs::read_to_string(project("tests/releases/list.txt")).expect("the list of releases");
     let trial = |release: String| {
         let name = format!("proof::semver::nothing_breaks_since_{release}");
         crate::trial(&name, move || nothing_breaks_since(&release)).with_ignored_flag(!Scope::is_long())
     };
-    releases.into_iter().map(trial).collect()
+    list.lines().map(str::to_owned).map(trial).collect()
 }
 
 fn run(command: &mut Command) -> String {

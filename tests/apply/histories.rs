@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use super::lab::{Lab, annotate, of_flux, recommended, wanted};
 use crate::support::binary::project;
 use crate::support::memory::{End, Manager, World};
+use crate::support::sweep;
 
 /// SplitMix64.
 pub struct Dice(pub u64);
@@ -323,8 +324,7 @@ fn seeded(seeds: std::ops::Range<u64>) {
     }
 }
 
-/// `CPGEN_HISTORIES=500 cargo test seeded` runs more.
 #[test]
 fn seeded_histories_with_other_values_and_other_programs() {
-    seeded(0..std::env::var("CPGEN_HISTORIES").map_or(11, |count| count.parse().unwrap()));
+    seeded(0..sweep::pick(3, 8, 100));
 }

@@ -9,7 +9,7 @@
 //!
 //! A command is also killed after each of its writes. One other thing happens, and then the same command runs again.
 //!
-//! `CPGEN_INTERFERENCE=1 cargo test interference` tries every event at every moment, and `=N` every Nth of these. One run
+//! `CPGEN_SWEEP=all cargo test interference` tries every event at every moment. One run
 //! stands for the next moments too, as long as the command cannot have noticed its event.
 
 use std::cell::{LazyCell, RefCell};
@@ -25,17 +25,25 @@ use crate::support::memory::admission::Admission;
 use crate::support::memory::trace::{Trace, is_quiet};
 use crate::support::memory::{End, Event, Moment, Outcome, Repeated, World};
 use crate::support::platform::merged;
+use crate::support::sweep::{self, Size};
 
-/// Each event meets every question, and one in so many other moments.
-const STRIDE: usize = 61;
-/// The same for an apply that rolls pods. It has about three times the calls, because it asks Kafka before each pod.
-const ROLL_STRIDE: usize = 149;
+/// One in so many pairs of an event and a case is tried.
+struct Strides {
+    question: usize,
+    /// Any other moment.
+    call: usize,
+    /// The same for an apply that rolls pods. It has about three times the calls, because it asks Kafka before each pod.
+    call_in_roll: usize,
+    kill: usize,
+}
 
-/// One in so many pairs of a kill and an event is tried.
-const KILL_STRIDE: usize = 131;
-
-fn stride(default: usize) -> usize {
-    std::env::var("CPGEN_INTERFERENCE").map_or(default, |stride| stride.parse().unwrap())
+fn strides() -> Strides {
+    match sweep::size() {
+        Size::Small => Strides { question: 4, call: 251, call_in_roll: 601, kill: 263 },
+        Size::Gate => Strides { question: 1, call: 127, call_in_roll: 307, kill: 131 },
+        Size::Core => Strides { question: 1, call: 11, call_in_roll: 11, kill: 11 },
+        Size::All => Strides { question: 1, call: 1, call_in_roll: 1, kill: 1 },
+    }
 }
 
 /// What a command is for.
@@ -61,10 +69,10 @@ impl Trial {
         Trial::on(World::answering(), old, new, line, goal)
     }
 
-    /// Like [`Trial::new`], for a plan of several stages. The company profile doubles its time, so the gate's sample runs without it.
+    /// Like [`Trial::new`], for a plan of several stages. The company profile doubles its time, so only the long run has it.
     fn staged(old: Value, new: Value, line: &'static str, goal: Goal) -> Trial {
         let mut world = World::answering();
-        if std::env::var_os("CPGEN_INTERFERENCE").is_none() {
+        if matches!(sweep::size(), Size::Small | Size::Gate) {
             world.admission = Admission::BARE;
         }
         Trial::on(world, old, new, line, goal)
@@ -108,16 +116,18 @@ impl Trial {
             ("fail before", Event::FailBefore),
             ("fail after", Event::FailAfter),
         ];
-        let stride = stride(if calm.said.contains("nodes: ") { ROLL_STRIDE } else { STRIDE });
+        let strides = strides();
+        let call_stride = if calm.said.contains("nodes: ") { strides.call_in_roll } else { strides.call };
         let (marks, mut cases, mut runs, mut faults) = (calm.trace.marks(), 0, 0, Vec::new());
         // The latest run with each event. A read has no effect, so it fails before as it fails after.
         let mut latest: HashMap<&str, (Outcome, World)> = HashMap::new();
         for (moment, kind) in calm.moments.iter().enumerate() {
-            if stride == 1 && moment % 25 == 0 {
+            let stride = if *kind == Moment::Question { strides.question } else { call_stride };
+            if call_stride == 1 && moment % 25 == 0 {
                 println!("{}: moment {moment} of {}, {runs} runs", self.line, calm.moments.len());
             }
             for (number, (name, event)) in events.iter().enumerate() {
-                if *kind == Moment::Question || (moment * 5 + number * 7) % stride == 0 {
+                if (moment * 5 + number * 7) % stride == 0 {
                     let key = if matches!(event, Event::FailAfter) && is_quiet(&marks, moment) {
                         "fail before"
                     } else {
@@ -146,7 +156,7 @@ impl Trial {
 
     /// Lets events happen between a kill and the next run. The undisturbed command makes so many `writes`.
     fn faults_after_kills(&self, writes: usize, events: &[(&str, Event)]) -> Vec<String> {
-        let (command, stride) = (self.lab.command(self.line), stride(KILL_STRIDE));
+        let (command, stride) = (self.lab.command(self.line), strides().kill);
         // No call can fail while nothing runs.
         let events = events.iter().filter(|(_, event)| !matches!(event, Event::FailBefore | Event::FailAfter));
         let (mut runs, mut faults) = (0, Vec::new());

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use super::lab::Lab;
 use crate::support::memory::{End, Event, Moment, Outage, Outcome, World};
+use crate::support::sweep;
 
 const MINUTE: Duration = Duration::from_secs(60);
 const APPLY: &str = "-f new.yaml --yes";
@@ -49,7 +50,9 @@ impl Trial {
         let others = (1..count).filter(|at: &usize| at.is_multiple_of(11) || *at < 4 || at + 5 > count);
         let is_call = |at: &usize| self.calm.moments[*at] == Moment::Bookkeeping || at.is_multiple_of(11);
         let others = others.filter(is_call).map(|at| (at, true));
-        for (moment, has_effect) in self.writes().into_iter().flat_map(|at| [(at, false), (at, true)]).chain(others) {
+        let of_writes = self.writes().into_iter().flat_map(|at| [(at, false), (at, true)]);
+        // The strides are odd, so that they take writes with and without an effect.
+        for (moment, has_effect) in sweep::sample(of_writes.chain(others), 9, 3) {
             let (outcome, world) = self.run(moment, Outage { length: MINUTE, has_effect, meanwhile: None });
             let story = format!("at {moment}, {has_effect}:\n{}", outcome.said);
             assert!(outcome.code == Some(0) && outcome.said.contains("retrying for up to"), "{story}");
@@ -173,7 +176,7 @@ fn an_api_server_that_is_always_slow_stops_no_run() {
 fn a_broker_that_gets_a_partition_during_an_outage_is_drained_again() {
     let trial = Trial::new(json!({ "kafka": { "replicas": 4 } }), json!({}), APPLY);
     let mut repetitions = 0;
-    for moment in trial.writes().into_iter().flat_map(|write| [write - 1, write]) {
+    for moment in sweep::sample(trial.writes().into_iter().flat_map(|write| [write - 1, write]), 3, 1) {
         let new_topic = Event::Edit(|world| world.drained.clear());
         let (outcome, world) =
             trial.run(moment, Outage { length: MINUTE, has_effect: false, meanwhile: Some(new_topic.into()) });

@@ -1,6 +1,5 @@
 //! Only a folder with a whole platform prunes.
 
-use std::fs;
 use std::process::Command;
 
 use serde_json::json;
@@ -10,6 +9,7 @@ use crate::releases::releases;
 use crate::support::binary::project;
 use crate::support::memory::{Manager, World};
 use crate::support::platform::profiles;
+use crate::support::recorded;
 
 const PARTIAL: &str = "prunes nothing";
 const PROXY: &str = "deployment.apps/orders-rest-proxy";
@@ -143,7 +143,7 @@ fn each_preset_is_whole_without_a_mark() {
 #[test]
 fn manifests_of_a_release_are_whole_if_they_carry_their_values() {
     for release in releases() {
-        let manifests = fs::read_to_string(project(&format!("tests/releases/{release}/manifests/kraft.yaml"))).unwrap();
+        let manifests = recorded::manifests(release, "kraft");
         assert_eq!(is_whole(&manifests), manifests.contains("rendered-values"), "{release}");
     }
 }

@@ -9,6 +9,7 @@ use super::lab::{Lab, start_watcher};
 use super::syncing::{IMAGE, Site};
 use crate::support::memory::{End, Manager, World, text};
 use crate::support::platform::merged;
+use crate::support::sweep;
 
 /// The tool, and whether it has the runner.
 const OWNERS: [(&str, bool); 7] = [
@@ -201,7 +202,7 @@ fn a_failed_job_runs_again() {
 
 #[test]
 fn a_bad_change_is_reverted_or_corrected() {
-    for mut user in OWNERS.map(User::new) {
+    for mut user in sweep::sample(OWNERS, 3, 1).map(User::new) {
         for (remedy, values) in [("revert", "good"), ("change", "corrected")] {
             user.deliver("bad");
             for pod in user.site.world.objects.values_mut().filter(|object| object["kind"] == "Pod") {

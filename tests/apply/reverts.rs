@@ -9,6 +9,8 @@ use crate::support::binary::project;
 use crate::support::memory::truth::Truth;
 use crate::support::memory::{End, text};
 use crate::support::platform::merged;
+use crate::support::recorded;
+use crate::support::sweep;
 
 /// Syncs the commit `base`, which sets the key.
 fn site(tool: &'static str) -> Site {
@@ -140,7 +142,7 @@ fn it_rolls_out_the_files_of_another_cpgen_but_undoes_no_overlay() {
 
 #[test]
 fn each_broker_stops_once_although_runners_are_killed_and_overtaken() {
-    for tool in TOOLS {
+    for tool in sweep::sample(TOOLS, 2, 1) {
         let mut site = site(tool);
         site.amend("restart", "base", &with_fault("none"));
         site.amend("later", "restart", &json!({ "topics": { "refunds": {} } }));
@@ -157,18 +159,16 @@ fn each_broker_stops_once_although_runners_are_killed_and_overtaken() {
 
 #[test]
 fn one_commit_gives_a_platform_of_0_5_this_version_and_both_keys() {
-    let read = |folder: &str| {
-        std::fs::read_to_string(project(&format!("tests/releases/a1f136af/{folder}/gitops.yaml")))
-            .unwrap()
-            .replace("released", "streaming")
-    };
+    let values = std::fs::read_to_string(project("tests/releases/a1f136af/values/gitops.yaml")).unwrap();
+    let values = values.replace("released", "streaming");
+    let manifests = recorded::manifests("a1f136af", "gitops").replace("released", "streaming");
     let mut site = Site::empty("argocd");
     site.apply(&Vec::from_iter(
-        serde_yaml::Deserializer::from_str(&read("manifests")).map(|one| Value::deserialize(one).unwrap()),
+        serde_yaml::Deserializer::from_str(&manifests).map(|one| Value::deserialize(one).unwrap()),
     ));
     site.world.settle();
     site.world.forbidden = &["secret"];
-    site.lab.folder.write("released.yaml", serde_yaml::from_str::<Value>(&read("values")).unwrap().to_string());
+    site.lab.folder.write("released.yaml", serde_yaml::from_str::<Value>(&values).unwrap().to_string());
     let keys = json!({ "gitops": { "runner": { "alwaysRoll": true, "image": IMAGE } }, "kafka": { "rollGate": { "closeBudget": true } } });
     site.amend("keys", "released", &keys);
     // This version renders more than its programs differently.

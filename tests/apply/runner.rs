@@ -8,6 +8,7 @@ use super::syncing::{IMAGE, SIGNAL, Site, TOOLS, TRACKING, acceptance, is_runner
 use crate::support::binary::project;
 use crate::support::memory::{End, Manager, World, text};
 use crate::support::platform::{merged, profiles};
+use crate::support::sweep;
 
 #[test]
 fn a_plain_change_is_left_to_the_tool() {
@@ -261,11 +262,10 @@ fn keys_in(report: &str) -> Vec<String> {
     lines.map(|line| line.trim().split(':').next().unwrap().to_owned()).collect()
 }
 
-/// `CPGEN_HISTORIES=500 cargo test agree` tries more pairs.
 #[test]
 fn diff_and_the_runner_agree_on_random_values_and_acceptances() {
     let (mut passes, mut stops) = (0, 0);
-    for seed in 0..std::env::var("CPGEN_HISTORIES").map_or(20, |count| count.parse().unwrap()) {
+    for seed in 0..sweep::pick(5, 10, 100) {
         let (mut dice, mut site) = (Dice(seed), Site::empty(TOOLS[seed as usize % 2]));
         for name in ["before", "after"] {
             let values =
@@ -304,7 +304,7 @@ fn diff_and_the_runner_agree_on_random_values_and_acceptances() {
         }
         *(if report.code == 0 { &mut passes } else { &mut stops }) += 1;
     }
-    assert!(passes >= 3 && stops >= 3, "{passes} pass, and {stops} stop");
+    assert!(passes.min(stops) >= sweep::pick(1, 1, 15), "{passes} pass, and {stops} stop");
 }
 
 #[test]

@@ -8,6 +8,7 @@ use super::histories::Dice;
 use super::lab::Lab;
 use crate::support::memory::{End, Event, Kafka, Manager, Moment, Repeated, SlowStart, World, label, text};
 use crate::support::platform::merged;
+use crate::support::sweep;
 
 /// Returns values that no compression lets fit into one ConfigMap.
 pub fn bulk() -> Value {
@@ -166,7 +167,7 @@ fn a_run_that_is_killed_around_the_deadline_of_its_job_goes_on_or_back() {
     let (lab, start) = slow_provisioning();
     let line = "-f topic.yaml --timeout=10m";
     let writes = lab.ends(&mut start.clone(), line, 0, &["so it runs again"]).writes;
-    for last in 1..writes {
+    for last in sweep::sample(1..writes, 5, 2) {
         let mut killed = start.clone();
         lab.run(&mut killed, line, End::AfterWrites(last));
         let mut resumed = killed.clone();

@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::support::binary::{Folder, project};
+use crate::support::recorded;
 
 /// Returns the rules and sentences of all risks between two files, without the points of no return, which `review` tests.
 fn risks(folder: &Folder, old: &str, new: &str) -> Vec<(String, String)> {
@@ -391,9 +392,9 @@ fn jobs_that_would_go_on_with_old_values_are_named() {
         format!("{{ name: {name}, external: {{ kafka: {{ bootstrap: 'k:9092' }} }}, topics: {{ t: {{}} }} }}")
     };
     let folder = Folder::with(&[("old.yaml", &values("a")), ("new.yaml", &values("b"))]);
-    let released = project("tests/releases/e6a9441/manifests/kraft.yaml").display().to_string();
+    folder.write("released.yaml", recorded::manifests("e6a9441", "kraft"));
     for (old, command) in
-        [("old.yaml", "kubectl delete cronjob,deployment,job -n "), (&released, "kubectl delete cronjob/")]
+        [("old.yaml", "kubectl delete cronjob,deployment,job -n "), ("released.yaml", "kubectl delete cronjob/")]
     {
         let report = folder.run(&["diff", old, "new.yaml"]).stdout;
         assert!(report.contains("data[leftover-job]") && report.contains(command), "{report}");

@@ -5,6 +5,8 @@ use cpgen::values::{decode, parse};
 use kube_verdict::source::Source;
 use proptest::prelude::*;
 
+use crate::support::sweep;
+
 const PIECES: &[&str] = &[
     "cp-kafka",
     "cp-zookeeper",
@@ -128,11 +130,11 @@ fn anything() -> impl Strategy<Value = serde_json::Value> {
 
 fn config(cases: u32) -> ProptestConfig {
     let persistence = proptest::test_runner::FileFailurePersistence::Direct("import/hostile.proptest-regressions");
-    ProptestConfig { cases, failure_persistence: Some(Box::new(persistence)), ..ProptestConfig::default() }
+    ProptestConfig { failure_persistence: Some(Box::new(persistence)), ..sweep::random_cases(cases) }
 }
 
 proptest! {
-    #![proptest_config(config(3000))]
+    #![proptest_config(config(6000))]
 
     #[test]
     fn bytes(bytes in prop::collection::vec(any::<u8>(), 0..200), options in options()) {

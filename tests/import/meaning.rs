@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::documents;
 use super::platform::{New, source};
 use crate::support::binary::{Folder, project};
+use crate::support::sweep;
 
 /// Returns the values, and key, result and detail of each line of the report.
 fn import(importer: &str, input: &[Value]) -> (String, Vec<[String; 3]>) {
@@ -85,6 +86,9 @@ fn each_leaf_changes_the_values_or_the_report() {
                     .iter()
                     .any(|[told, fate, _]| covers(told) && !["mapped", "default"].contains(&fate.as_str()));
                 if is_left_out || meaningless.iter().any(|end| key.ends_with(end)) || !tried.insert(key.clone()) {
+                    continue;
+                }
+                if !tried.len().is_multiple_of(sweep::pick(7, 2, 1)) {
                     continue;
                 }
                 let mut changed = input.clone();

@@ -7,6 +7,7 @@ use std::fs;
 use super::release::{Session, releases};
 use crate::change::risks::{RISKS, file};
 use crate::support::binary::project;
+use crate::support::sweep;
 
 /// Returns the keys that `cpgen diff` prints for a change between two values, each written on one line.
 fn printed(session: &Session, old: &str, new: &str) -> Vec<String> {
@@ -38,7 +39,8 @@ fn the_keys_that_a_release_has_printed_stay_valid() {
     let read = |release| fs::read_to_string(project(&format!("tests/releases/{release}/keys.tsv"))).unwrap();
     let tables: Vec<String> = with_keys.map(read).collect();
     assert!(!tables.is_empty() && tables.iter().all(|table| table.lines().count() > 50));
-    for row in tables.iter().flat_map(|table| table.lines()).collect::<BTreeSet<_>>() {
+    let rows: BTreeSet<&str> = tables.iter().flat_map(|table| table.lines()).collect();
+    for row in sweep::sample(rows, 9, 1) {
         let [keys, old, new] = Vec::from_iter(row.split('\t'))[..] else { panic!("{row}") };
         let today = printed(&session, old, new);
         keys.split(' ').for_each(|key| assert!(today.iter().any(|known| known == key), "{key} is void: {row}"));

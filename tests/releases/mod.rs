@@ -9,13 +9,13 @@ mod release;
 use serde_json::{Value, json};
 
 use release::Session;
-pub use release::releases;
+pub use release::{releases, sampled_releases};
 
 /// Runs the command lines, and looks for every flag, key, rule, template, variable, shell function and JSON field.
 #[test]
 fn command_lines_and_names_keep_working() {
     let mut gone = Vec::new();
-    for release in releases() {
+    for release in sampled_releases() {
         let session = Session::of(release);
         let (recorded, today) = (names::read(&session.folder.read("names.txt")), names::all(&session));
         assert!(!recorded.is_empty(), "{release} has no names");
@@ -32,7 +32,7 @@ fn command_lines_and_names_keep_working() {
 
 #[test]
 fn platforms_upgrade_without_harm() {
-    for release in releases() {
+    for release in sampled_releases() {
         let session = Session::of(release);
         for file in session.platforms() {
             let run =

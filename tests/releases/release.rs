@@ -8,6 +8,8 @@ use std::sync::LazyLock;
 
 use super::{keys, names};
 use crate::support::binary::{Folder, executable, finish, project, repository};
+use crate::support::recorded;
+use crate::support::sweep;
 
 /// The list of all releases, oldest first.
 const LIST: &str = "tests/releases/list.txt";
@@ -22,6 +24,11 @@ pub fn releases() -> &'static [String] {
     });
     assert!(ALL.len() >= 2, "{LIST} lacks releases");
     &ALL
+}
+
+/// Returns the releases that sweeps try. The small sample has the first and the last one.
+pub fn sampled_releases() -> impl Iterator<Item = &'static String> {
+    sweep::sample(releases(), releases().len() - 1, 1)
 }
 
 fn listed() -> Vec<String> {
@@ -44,9 +51,9 @@ fn record(release: &str) {
     }
     fs::create_dir_all(home.join("manifests")).unwrap();
     for file in session.platforms() {
-        let (path, manifests) = (format!("manifests/{file}"), session.run(&format!("cpgen render -f values/{file}")));
-        session.folder.write(&path, &manifests);
-        fs::write(home.join(path), manifests).unwrap();
+        let manifests = session.run(&format!("cpgen render -f values/{file}"));
+        session.folder.write(&format!("manifests/{file}"), &manifests);
+        recorded::store(release, file.trim_end_matches(".yaml"), &manifests);
     }
     fs::write(home.join("names.txt"), names::write(&names::all(&session))).unwrap();
     fs::write(home.join("keys.tsv"), keys::table(&session)).unwrap();
@@ -68,6 +75,11 @@ impl Session {
     pub fn of(release: &str) -> Session {
         let folder = Folder::new();
         copy(release, &folder.0);
+        for path in folder.files() {
+            if let Some(platform) = path.strip_prefix("manifests/").and_then(|file| file.strip_suffix(".yaml")) {
+                folder.write(&path, recorded::manifests(release, platform));
+            }
+        }
         Session { folder, release: release.to_owned(), binary: executable().into() }
     }
 

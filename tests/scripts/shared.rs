@@ -7,12 +7,12 @@ use std::thread;
 
 use cpgen::render::Templates;
 use regex::Regex;
-use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::scripts::Pod;
 use crate::support::binary::{Folder, project};
 use crate::support::platform::{Objects, named, profiles, refused};
+use crate::support::recorded;
 
 fn built_in(path: &str) -> String {
     Templates::default().text(path).unwrap().to_owned()
@@ -186,17 +186,15 @@ impl<'a> Running<'a> {
 
 /// Returns what a release has rendered, and what its values render today.
 fn upgrade(release: &str, platform: &str) -> [Objects; 2] {
-    let text = fs::read_to_string(project(&format!("tests/releases/{release}/manifests/{platform}.yaml"))).unwrap();
-    let old = serde_yaml::Deserializer::from_str(&text).map(|document| Value::deserialize(document).unwrap());
     let values = format!("tests/releases/{release}/values/{platform}.yaml");
-    [Objects(old.collect()), Objects::by(&["render", "-f", &values, "-o", "json"], "")]
+    [Objects(recorded::objects(release, platform)), Objects::by(&["render", "-f", &values, "-o", "json"], "")]
 }
 
 #[test]
 fn pods_of_each_release_keep_their_probes_and_hooks_and_restart() {
     let scripts = Regex::new(r"live/[\w-]+\.sh").unwrap();
     for (release, platform) in
-        crate::releases::releases().iter().flat_map(|name| [(name, "kraft"), (name, "zookeeper")])
+        crate::releases::sampled_releases().flat_map(|name| [(name, "kraft"), (name, "zookeeper")])
     {
         let [old, new] = upgrade(release, platform);
         for map in old.of_kind("ConfigMap") {

@@ -266,10 +266,9 @@ const STREAMS: &[Fault] = &[
 ];
 
 fn try_all(values: &str, faults: &[Fault]) {
-    let manifests = Site::rendered(values);
     let mut wrong = Vec::new();
     for (number, (wanted, fault)) in faults.iter().enumerate() {
-        let mut site = Site::of_manifests(crate::support::binary::Folder::new(), &manifests);
+        let mut site = Site::of(values);
         mount(&site, |_| certificate(300));
         fault(&mut site);
         let platform =

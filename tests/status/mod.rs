@@ -166,9 +166,7 @@ fn an_external_kafka_is_not_judged() {
 fn platforms_of_earlier_releases_are_read() {
     for release in ["b263353", "e6a9441", "9df425b4", "6764a5bd", "106782ae", "a1f136af"] {
         for kind in ["kraft", "zookeeper"] {
-            let manifests =
-                std::fs::read_to_string(project(&format!("tests/releases/{release}/manifests/{kind}.yaml"))).unwrap();
-            let mut site = Site::of_manifests(Folder::new(), &manifests);
+            let mut site = Site::of_objects(Folder::new(), crate::support::recorded::objects(release, kind));
             // These values require zones.
             for pod in site.objects.iter_mut().filter(|object| object["kind"] == "Pod") {
                 pod["metadata"]["labels"]["topology.kubernetes.io/zone"] = json!("a");

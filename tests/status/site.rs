@@ -6,11 +6,11 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::peer::{Answers, serve};
 use crate::support::binary::{Folder, Run, finish};
+use crate::support::platform::Objects;
 
 /// All that the script may run in a pod.
 const PROGRAMS: [&str; 10] = ["bash", "cat", "cut", "od", "sleep", "stat", "tail", "timeout", "tr", "wc"];
@@ -33,17 +33,32 @@ pub struct Site {
 
 impl Site {
     pub fn of(values: &str) -> Site {
-        Site::of_manifests(Folder::with(&[("values.yaml", values)]), &Site::rendered(values))
+        Site::of_objects(Folder::with(&[("values.yaml", values)]), Site::rendered(values))
     }
 
-    /// Renders values for the platform `orders`.
-    pub fn rendered(values: &str) -> String {
-        let run = Folder::with(&[("values.yaml", values)]).run(&["render", "--name", "orders", "-n", "streaming"]);
+    /// Renders values for the platform `orders`. Most tests begin with the same few, so the results are cached.
+    fn rendered(values: &str) -> Vec<Value> {
+        static KNOWN: Mutex<BTreeMap<String, Vec<Value>>> = Mutex::new(BTreeMap::new());
+        if let Some(objects) = KNOWN.lock().unwrap().get(values) {
+            return objects.clone();
+        }
+
+        let run = Folder::with(&[("values.yaml", values)]).run(&[
+            "render",
+            "--name",
+            "orders",
+            "-n",
+            "streaming",
+            "-o",
+            "json",
+        ]);
         assert_eq!(run.code, 0, "{}", run.stderr);
-        run.stdout
+        let Objects(objects) = Objects::listed(&run.stdout);
+        KNOWN.lock().unwrap().insert(values.to_owned(), objects.clone());
+        objects
     }
 
-    pub fn of_manifests(folder: Folder, manifests: &str) -> Site {
+    pub fn of_objects(folder: Folder, objects: Vec<Value>) -> Site {
         for (path, script) in [("bin/kubectl", include_str!("kubectl.sh")), ("coreutils/df", DF)] {
             folder.write(path, script);
             std::fs::set_permissions(folder.0.join(path), PermissionsExt::from_mode(0o755)).unwrap();
@@ -53,9 +68,8 @@ impl Site {
                 ["/usr/bin", "/bin"].map(|bin| Path::new(bin).join(program)).into_iter().find(|path| path.exists());
             symlink(found.unwrap(), folder.0.join("coreutils").join(program)).unwrap();
         }
-        let all = serde_yaml::Deserializer::from_str(manifests).map(|document| Value::deserialize(document).unwrap());
         let (workloads, mut around): (Vec<Value>, Vec<Value>) =
-            all.partition(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment");
+            objects.into_iter().partition(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment");
         for object in &mut around {
             object["metadata"]["namespace"] = json!("streaming");
             if object["kind"] == "Service" && object["spec"]["type"].is_null() {

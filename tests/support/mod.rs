@@ -14,9 +14,11 @@ pub mod mirror;
 pub mod pages;
 pub mod platform;
 pub mod ports;
+pub mod recorded;
 pub mod report;
 pub mod role;
 pub mod settings;
+pub mod sweep;
 pub mod typed;
 
 /// Returns the names and values in a properties file, as Java reads it.

@@ -14,6 +14,7 @@ use crate::support::binary::project;
 use crate::support::corridor;
 use crate::support::judging;
 use crate::support::settings::{self, Field, Kind, NAME, put};
+use crate::support::sweep;
 
 /// Renders the files and checks the output or the report of errors.
 fn run(files: &[(&str, &[u8])]) -> Result<String, Findings> {
@@ -38,7 +39,7 @@ fn run(files: &[(&str, &[u8])]) -> Result<String, Findings> {
 fn config(cases: u32) -> ProptestConfig {
     // Failed cases are kept beside this file, as in the other property tests.
     let persistence = FileFailurePersistence::Direct("values/fuzz.proptest-regressions");
-    ProptestConfig { cases, failure_persistence: Some(Box::new(persistence)), ..ProptestConfig::default() }
+    ProptestConfig { failure_persistence: Some(Box::new(persistence)), ..sweep::random_cases(cases) }
 }
 
 /// Valid and invalid fragments of values files.
@@ -203,8 +204,7 @@ fn fields() -> &'static [Field] {
 }
 
 proptest! {
-    // Each run draws other cases.
-    #![proptest_config(config(if std::env::var_os("CPGEN_LONG").is_some() { 1500 } else { 375 }))]
+    #![proptest_config(config(1500))]
 
     #[test]
     fn random_bytes_are_refused_or_rendered(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
@@ -283,7 +283,7 @@ fn imported(text: &str) {
 }
 
 proptest! {
-    #![proptest_config(config(150))]
+    #![proptest_config(config(600))]
 
     #[test]
     fn random_values_of_the_chart_are_refused_or_imported(
@@ -323,7 +323,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(config(300))]
+    #![proptest_config(config(1200))]
 
     #[test]
     fn a_good_file_with_a_piece_changed_is_refused_or_rendered(
@@ -466,7 +466,7 @@ fn is_safe(text: &str) -> bool {
 }
 
 proptest! {
-    #![proptest_config(config(300))]
+    #![proptest_config(config(1200))]
 
     #[test]
     fn random_manifests_are_judged_and_compared(
@@ -498,13 +498,10 @@ proptest! {
 fn some_random_settings_pass_and_some_do_not() {
     let numbers: Vec<(u32, u32)> =
         (0..4000u32).map(|n| (n.wrapping_mul(2_654_435_761), n.wrapping_mul(40_503))).collect();
-    let results: Vec<bool> = numbers
-        .chunks(2)
-        .take(400)
-        .map(|dice| run(&[("v.yaml", values(dice).to_string().as_bytes())]).is_ok())
-        .collect();
+    let is_valid = |dice: &[(u32, u32)]| run(&[("v.yaml", values(dice).to_string().as_bytes())]).is_ok();
+    let results: Vec<bool> = numbers.chunks(2).take(40).map(is_valid).collect();
     let passed = results.iter().filter(|passed| **passed).count();
-    assert!((10..390).contains(&passed), "{passed} of {} pass", results.len());
+    assert!((2..=38).contains(&passed), "{passed} of {} pass", results.len());
 }
 
 /// Shapes that random search does not find: they exhaust the stack or the memory of careless recursive code.

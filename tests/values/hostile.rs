@@ -11,6 +11,7 @@ use regex::Regex;
 use serde_json::{Map, Value, json};
 
 use crate::support::settings::{self, Field, Kind, NAME, merge, put};
+use crate::support::sweep;
 use crate::support::{corridor, entries};
 
 /// The harmless word to compare with.
@@ -884,9 +885,9 @@ fn texts() -> Vec<Field> {
     settings::fields().into_iter().filter(hostile).collect()
 }
 
-/// A field gets every n-th of its words. The long run sets `CPGEN_LONG`, which takes four times as long.
+/// A field gets every n-th of its words.
 fn stride() -> usize {
-    if std::env::var_os("CPGEN_LONG").is_some() { 1 } else { 4 }
+    sweep::pick(23, 7, 1)
 }
 
 /// Returns the words to try in each field. If all components have a field, each component tries a part of the words.
@@ -906,7 +907,11 @@ fn words_for(fields: &[Field]) -> Vec<(Field, Vec<String>)> {
     let mut plan = Vec::new();
     for (number, field) in fields.iter().enumerate() {
         let (of, turn) = (groups[&shared(field)], taken.entry(shared(field)).or_default());
-        let own = all.iter().skip(*turn).step_by(of).skip(number % stride()).step_by(stride()).cloned().collect();
+        let of_field = all.iter().enumerate().skip(*turn).step_by(of);
+        let own = of_field
+            .filter(|(at, _)| (number + at / of).is_multiple_of(stride()))
+            .map(|(_, word)| word.clone())
+            .collect();
         *turn += 1;
         plan.push((field.clone(), own));
     }
@@ -963,6 +968,7 @@ fn sorted(results: Vec<Vec<Fate>>) -> (usize, Vec<(String, Vec<Value>)>) {
 #[test]
 fn plain_words_stay_the_text_that_they_are() {
     let fields: Vec<Field> = texts().into_iter().filter(|field| field.kind == Kind::Text).collect();
+    let stride = sweep::pick(61, 23, 7);
     let results: Vec<Vec<Fate>> = fields
         .par_iter()
         .enumerate()
@@ -971,14 +977,14 @@ fn plain_words_stay_the_text_that_they_are() {
             let text = document(field, shape);
             let words = PLAIN
                 .iter()
-                .skip(index % 7)
-                .step_by(7)
+                .skip(index % stride)
+                .step_by(stride)
                 .filter(|word| *shape == WORD && !is_meant(&field.dotted(), word));
             words.map(|word| fate(field, objects, &text.replace(&format!("\"{WORD}\""), word), word)).collect()
         })
         .collect();
     let (_, kept) = sorted(results);
-    assert!(kept.len() > 500, "{}", kept.len());
+    assert!(kept.len() > 3500 / stride, "{}", kept.len());
     read_back(kept);
 }
 

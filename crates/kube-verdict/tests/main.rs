@@ -8,3 +8,7 @@ mod rules;
 mod units;
 mod validation;
 mod yaml;
+
+#[allow(dead_code, reason = "the tests of cpgen use more of it")]
+#[path = "../../../tests/support/sweep.rs"]
+mod sweep;

@@ -15,6 +15,7 @@ use crate::real::platform::Platform;
 use crate::real::stand::Stand;
 use crate::support::binary::project;
 use crate::support::excerpt::Excerpt;
+use crate::support::recorded;
 
 const fn case(name: &'static str, when: When, run: fn(&mut Stand) -> Result<String>) -> Case {
     Case { name, shape: Shape::Simulated, when, run }
@@ -24,7 +25,7 @@ const fn case(name: &'static str, when: When, run: fn(&mut Stand) -> Result<Stri
 pub const CASES: &[Case] = &[
     case("applying::values", When::Long, values),
     case("applying::folder", When::Long, folder),
-    case("applying::model", When::Newest, super::applying_model::histories),
+    case("applying::model", When::Gate, super::applying_model::histories),
     case("applying::waiting", When::LongNewest, waiting),
     case("applying::release", When::Long, release),
     case("applying::comparison", When::Long, comparison),
@@ -160,8 +161,8 @@ fn waiting(stand: &mut Stand) -> Result<String> {
 /// A platform that the last release has rendered, and kubectl has applied, has no record.
 fn release(stand: &mut Stand) -> Result<String> {
     stand.clear()?;
-    let file = |path: &str| project(&format!("{RELEASE}/{path}/kraft.yaml"));
-    let platform = Platform::of_values(&file("values"), "orders", "released");
+    let values = project(&format!("tests/releases/{RELEASE}/values/kraft.yaml"));
+    let platform = Platform::of_values(&values, "orders", "released");
     platform.make_namespace(&stand.cluster)?;
     stand.changed_to(platform.clone());
     let cluster = &stand.cluster;
@@ -169,7 +170,7 @@ fn release(stand: &mut Stand) -> Result<String> {
     sh("k delete secret kafka-users shop --ignore-not-found
         k create secret generic kafka-users --from-literal=brokers=a --from-literal=clients=a
         k create secret generic shop --from-literal=password=s")?;
-    cluster.apply(&fs::read_to_string(file("manifests"))?, &[])?;
+    cluster.apply(&recorded::manifests(RELEASE, "kraft"), &[])?;
     sh("k rollout status sts/orders-kafka --timeout=3m && k rollout status sts/orders-kraft --timeout=3m")?;
     let identities = || sh("k get sts,pvc,svc -o jsonpath='{.items[*].metadata.uid}'");
     let before = identities()?;

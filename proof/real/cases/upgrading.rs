@@ -1,7 +1,6 @@
 //! Upgrades under writes: from 7.9 to 8.x by rendering again, and from an earlier cpgen to this one.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
@@ -21,6 +20,7 @@ use crate::real::cluster::process::wait;
 use crate::real::platform::{Platform, project};
 use crate::real::stand::Stand;
 use crate::real::timeline::Timeline;
+use crate::support::recorded;
 
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
@@ -35,31 +35,31 @@ pub const CASES: &[Case] = &[
         name: "upgrading::cpgen_9df425b4",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
-        run: |stand| from_release(stand, "tests/releases/9df425b4", Tool::Kubectl),
+        run: |stand| from_release(stand, "9df425b4", Tool::Kubectl),
     },
     Case {
         name: "upgrading::cpgen_6764a5bd",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
-        run: |stand| from_release(stand, "tests/releases/6764a5bd", Tool::Kubectl),
+        run: |stand| from_release(stand, "6764a5bd", Tool::Kubectl),
     },
     Case {
         name: "upgrading::cpgen_106782ae_kubectl",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
-        run: |stand| from_release(stand, "tests/releases/106782ae", Tool::Kubectl),
+        run: |stand| from_release(stand, "106782ae", Tool::Kubectl),
     },
     Case {
         name: "upgrading::cpgen_a1f136af_kubectl",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
-        run: |stand| from_release(stand, "tests/releases/a1f136af", Tool::Kubectl),
+        run: |stand| from_release(stand, "a1f136af", Tool::Kubectl),
     },
     Case {
         name: "upgrading::cpgen_a1f136af_apply",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
-        run: |stand| from_release(stand, "tests/releases/a1f136af", Tool::Cpgen),
+        run: |stand| from_release(stand, "a1f136af", Tool::Cpgen),
     },
     Case {
         name: "upgrading::cpgen_a1f136af_apply_mid_plan",
@@ -170,7 +170,7 @@ fn from_7_9_to_8(stand: &mut Stand) -> Result<String> {
 }
 
 /// The last release whose pods keep no copy of their configuration.
-pub const RELEASE: &str = "tests/releases/e6a9441";
+pub const RELEASE: &str = "e6a9441";
 
 const ADMIN: &str = r#"org.apache.kafka.common.security.plain.PlainLoginModule required username="admin" password="a""#;
 const SHOP: &str = r#"org.apache.kafka.common.security.scram.ScramLoginModule required username="shop" password="s""#;
@@ -178,8 +178,11 @@ const SHOP: &str = r#"org.apache.kafka.common.security.scram.ScramLoginModule re
 /// Upgrades the platform of a release to this version of cpgen, with the same values and under writes.
 fn from_release(stand: &mut Stand, release: &str, tool: Tool) -> Result<String> {
     stand.clear()?;
-    let platform =
-        Platform::of_values(Path::new(&project(&format!("{release}/values/kraft.yaml"))), "orders", "released");
+    let platform = Platform::of_values(
+        Path::new(&project(&format!("tests/releases/{release}/values/kraft.yaml"))),
+        "orders",
+        "released",
+    );
     platform.make_namespace(&stand.cluster)?;
     stand.changed_to(platform.clone());
     let cluster = &stand.cluster;
@@ -190,7 +193,7 @@ fn from_release(stand: &mut Stand, release: &str, tool: Tool) -> Result<String> 
     }
     match tool {
         Tool::Kubectl => {
-            cluster.apply(&fs::read_to_string(project(&format!("{release}/manifests/kraft.yaml")))?, &[])?;
+            cluster.apply(&recorded::manifests(release, "kraft"), &[])?;
         }
         Tool::Cpgen => {
             apply_with_last_release(cluster, &platform)?.ends(0, &[])?;

@@ -1,5 +1,5 @@
 //! A seeded sample of the states goes through whole commands. A run that stops is repeated, then run with each acceptance that
-//! it offers, and rolled back. `CPGEN_FAILURES` is the number of states for each layout and shape.
+//! it offers, and rolled back.
 
 use super::*;
 use crate::apply::histories::Dice;
@@ -100,9 +100,12 @@ impl Shift<'_> {
 }
 
 fn try_sample(layout: Layout) {
-    let count = std::env::var("CPGEN_FAILURES").map_or(4, |count| count.parse().unwrap());
+    let count = sweep::pick(1, 2, 20);
     let mut complaints = Vec::new();
-    for shape in SHAPES {
+    // In the small sample, each shape has one of the layouts.
+    let is_tried =
+        |shape: &Shape| sweep::size() != sweep::Size::Small || LAYOUTS[*shape as usize % LAYOUTS.len()] == layout;
+    for shape in SHAPES.into_iter().filter(is_tried) {
         let (lab, mut healthy) = platform(layout, shape);
         let (failures, mut dice) = (small_failures(healthy.truth()), Dice(10 * layout as u64 + shape as u64));
         for _ in 0..count {

@@ -151,8 +151,20 @@ fn slim(world: &mut World) {
     }
 }
 
-/// Returns the number of states. Without `CPGEN_LONG`, it tries all those of three brokers and three voters under a full Role.
-/// Of the others, it tries all but the pairs of faults, and one in 13 of these.
+/// True if the sweep tries a state with these faults, which is the one with this `number`. The usual states have three brokers and
+/// three voters under a full Role. The strides are prime, so that they reach each fault and each pod.
+fn is_tried(number: usize, faults: &Faults, is_usual: bool) -> bool {
+    let stride = match (faults.len(), is_usual) {
+        (0, _) => 1,
+        (2, true) => sweep::pick(37, 7, 1),
+        (2, false) => sweep::pick(211, 41, 1),
+        (_, true) => 1,
+        (_, false) => sweep::pick(7, 1, 1),
+    };
+    number.is_multiple_of(stride)
+}
+
+/// Returns the number of states, tried or not.
 fn try_all(layout: Layout) -> usize {
     let (mut found, mut count) = (Vec::new(), 0);
     for shape in SHAPES {
@@ -168,11 +180,9 @@ fn try_all(layout: Layout) -> usize {
             let states = Vec::from_iter(
                 failures.iter().filter(|faults| limit != Limit::Early || shows_early(healthy.truth(), faults)),
             );
-            let is_whole = has_three && limit == Limit::Nothing || std::env::var_os("CPGEN_LONG").is_some();
-            let tried = states
-                .par_iter()
-                .enumerate()
-                .filter(|(number, faults)| is_whole || faults.len() != 2 || (count + number) % 13 == 0);
+            let is_usual = has_three && limit == Limit::Nothing;
+            let tried =
+                states.par_iter().enumerate().filter(|(number, faults)| is_tried(count + number, faults, is_usual));
             found.par_extend(
                 tried.flat_map(|(_, faults)| complaints(failed(&healthy, faults, limit), shape, faults, limit)),
             );

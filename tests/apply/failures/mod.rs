@@ -18,6 +18,7 @@ use crate::support::memory::World;
 use crate::support::memory::truth::Condition::{self, *};
 use crate::support::memory::truth::{Harm, Server, Truth};
 use crate::support::platform::merged;
+use crate::support::sweep;
 
 const FAULTS: [Condition; 10] = [Pending, Crashing, Frozen, Lost, CutOff, Lagging, Recovering, Starting, Missing, Mute];
 const LAYOUTS: [Layout; 3] = [Layout::Separate, Layout::Combined, Layout::Zookeeper];

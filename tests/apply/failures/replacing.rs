@@ -42,7 +42,7 @@ fn a_disk_goes_once_wherever_the_run_is_killed() {
         let whole = lab.ends(&mut world, &line, 0, &["has all its data back"]);
         assert!(world.truth().partitions.iter().all(|partition| partition.in_sync.len() == 3), "{}", whole.said);
         assert_erased(&mut world, claims, &whole.said);
-        for writes in 1..=whole.writes {
+        for writes in sweep::sample(1..=whole.writes, 3, 1) {
             let mut world = start.clone();
             assert_eq!(lab.run(&mut world, &line, End::AfterWrites(writes)).code, None);
             world.settle();

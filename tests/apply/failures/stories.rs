@@ -132,9 +132,10 @@ fn the_only_copy_of_the_schemas_stays() {
 
 #[test]
 fn a_pod_that_the_change_has_broken_blocks_the_others_until_it_is_replaced() {
-    for layout in LAYOUTS {
+    for (number, layout) in LAYOUTS.into_iter().enumerate() {
         let (lab, start) = platform(layout, Shape::Usual);
-        for fault in ["starting", "crashing", "pending"] {
+        // Outside the long run, each layout has another fault.
+        for fault in sweep::sample(["starting", "crashing", "pending"].into_iter().cycle().skip(number).take(3), 3, 3) {
             let (mut world, line) = (start.clone(), breaking(fault));
             let restart = format!("restart orders-kafka-1 {ALL_WAIVERS},unhealthy");
             for (line, stopped) in
@@ -356,9 +357,7 @@ fn a_repair_gets_through_a_closed_budget_and_no_broker_that_closes_it_counts_as_
 #[test]
 fn a_platform_of_0_5_that_kubectl_has_applied_rolls_by_the_same_facts() {
     let release = project("tests/releases/a1f136af").display().to_string();
-    let text = std::fs::read_to_string(format!("{release}/manifests/zookeeper.yaml")).unwrap();
-    let manifests =
-        Vec::from_iter(serde_yaml::Deserializer::from_str(&text).map(|one| Value::deserialize(one).unwrap()));
+    let manifests = crate::support::recorded::objects("a1f136af", "zookeeper");
     let (lab, mut world) = (Lab::new(&[]), World::answering());
     world.apply_all(&manifests, Manager::ClientSide);
     world.settle();

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::{below, file, list, plan, text};
 use crate::support::binary::Folder;
+use crate::support::sweep;
 
 /// Returns the repository and the tag of each image in a folder.
 fn images(folder: &Folder, top: &str) -> BTreeSet<(String, String)> {
@@ -68,7 +69,6 @@ fn a_new_registry_has_its_pull_secret_before_its_first_image() {
     }
 }
 
-/// `CPGEN_PAIRS=200` tries more.
 #[test]
 fn random_plans_run_no_third_image() {
     const LINES: [(&str, &str); 6] = [
@@ -79,7 +79,7 @@ fn random_plans_run_no_third_image() {
         ("8.1.0", "kraft"),
         ("8.3.0", "kraft"),
     ];
-    for seed in 0..std::env::var("CPGEN_PAIRS").map_or(12, |count| count.parse().unwrap()) {
+    for seed in 0..sweep::pick(3, 8, 100) {
         let mut random = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32]);
         let mut pick = |count: usize| random.next_u32() as usize % count;
         let first = pick(LINES.len() - 1);

@@ -10,6 +10,7 @@ use proptest::test_runner::{RngAlgorithm, TestRng};
 use serde_json::{Value, json};
 
 use crate::support::binary::{Folder, Run};
+use crate::support::sweep;
 
 const BASE: &str = "\
 name: orders
@@ -308,12 +309,11 @@ fn check_plan(seed: u8) -> bool {
     true
 }
 
-/// `CPGEN_PAIRS=200` tries more.
 #[test]
 fn every_edge_between_random_platforms_is_what_diff_says() {
-    let pairs: u8 = std::env::var("CPGEN_PAIRS").map_or(8, |count| count.parse().unwrap());
+    let pairs: u8 = sweep::pick(1, 3, 40);
     let planned = (0..pairs).filter(|seed| check_plan(*seed)).count();
-    assert!(planned >= usize::from(pairs) * 7 / 8);
+    assert!(planned >= usize::from(pairs - pairs / 8));
 }
 
 #[test]

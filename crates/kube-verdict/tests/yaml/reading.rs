@@ -69,7 +69,7 @@ fn no_mix_of_signs_panics() {
             .split(' ')
             .chain([" ", "  ", "\t", "\n", "\r", "\n  ", "\u{feff}"])
             .collect();
-    let (count, rounds) = if std::env::var_os("CPGEN_LONG").is_some() { (10_000_000, 10) } else { (200_000, 2) };
+    let (count, rounds) = crate::sweep::pick((50_000, 2), (200_000, 2), (10_000_000, 10));
     for longest in 1..=rounds {
         for text in random_texts(&signs, count / rounds, longest * 3) {
             let read = std::panic::catch_unwind(|| drop(parse(&Source::new("x", text.as_str()))));
@@ -233,7 +233,7 @@ fn any_value() -> impl Strategy<Value = Value> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 4000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(crate::sweep::random_cases(32_000))]
 
     #[test]
     fn reading_never_panics(text in any::<String>()) {
@@ -242,7 +242,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(crate::sweep::random_cases(2048))]
 
     #[test]
     fn json_and_what_we_write_come_back(value in any_value()) {

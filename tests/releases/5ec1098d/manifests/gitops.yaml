@@ -3,12 +3,12 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: spot-kraft
+  name: shop-kraft
   namespace: released
   labels:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -17,14 +17,14 @@ spec:
     matchLabels:
       app.kubernetes.io/name: kraft
       app.kubernetes.io/component: controller
-      cpgen.dev/platform: spot
+      cpgen.dev/platform: shop
   policyTypes:
   - Ingress
   ingress:
   - from:
     - podSelector:
         matchLabels:
-          cpgen.dev/platform: spot
+          cpgen.dev/platform: shop
         matchExpressions:
         - key: app.kubernetes.io/name
           operator: In
@@ -38,12 +38,12 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: spot-kafka
+  name: shop-kafka
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -52,55 +52,31 @@ spec:
     matchLabels:
       app.kubernetes.io/name: kafka
       app.kubernetes.io/component: broker
-      cpgen.dev/platform: spot
+      cpgen.dev/platform: shop
   policyTypes:
   - Ingress
   ingress:
   - from:
     - podSelector:
         matchLabels:
-          cpgen.dev/platform: spot
+          cpgen.dev/platform: shop
     ports:
     - port: 7777
     - port: 9091
-    - port: 4143
   - ports:
     - port: 9092
-    - port: 9094
     - port: 9404
-    - port: 4143
----
-# Source: cpgen/kraft/poddisruptionbudget.yaml
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: spot-kraft
-  namespace: released
-  labels:
-    app.kubernetes.io/name: kraft
-    app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
-    app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
-    app.kubernetes.io/managed-by: cpgen
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: kraft
-      app.kubernetes.io/component: controller
-      cpgen.dev/platform: spot
 ---
 # Source: cpgen/kafka/poddisruptionbudget.yaml
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: spot-kafka
+  name: shop-kafka
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -110,18 +86,18 @@ spec:
     matchLabels:
       app.kubernetes.io/name: kafka
       app.kubernetes.io/component: broker
-      cpgen.dev/platform: spot
+      cpgen.dev/platform: shop
 ---
 # Source: cpgen/kraft/serviceaccount.yaml
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: spot-kraft
+  name: shop-kraft
   namespace: released
   labels:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -131,12 +107,27 @@ automountServiceAccountToken: false
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: spot-kafka
+  name: shop-kafka
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+automountServiceAccountToken: false
+---
+# Source: cpgen/provisioning/serviceaccount.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: shop-provisioning
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: job
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -146,10 +137,10 @@ automountServiceAccountToken: false
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-shared-scripts
+  name: shop-shared-scripts
   namespace: released
   labels:
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/managed-by: cpgen
     app.kubernetes.io/name: shared-scripts
@@ -599,12 +590,12 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-kraft-config
+  name: shop-kraft-config
   namespace: released
   labels:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -613,7 +604,7 @@ metadata:
 data:
   controller.properties: |
     process.roles=controller
-    controller.quorum.voters=9990@spot-kraft-0.spot-kraft-headless.released.svc.cluster.local:9090,9991@spot-kraft-1.spot-kraft-headless.released.svc.cluster.local:9090,9992@spot-kraft-2.spot-kraft-headless.released.svc.cluster.local:9090
+    controller.quorum.voters=9990@shop-kraft-0.shop-kraft-headless.released.svc.cluster.local:9090
     controller.listener.names=QUORUM
     listeners=QUORUM://:9090
     listener.security.protocol.map=QUORUM:SSL
@@ -623,7 +614,7 @@ data:
     listener.name.quorum.ssl.truststore.type=PEM
     listener.name.quorum.ssl.engine.factory.class=dev.cpgen.tls.ReloadingEngines
     listener.name.quorum.ssl.client.auth=required
-    listener.name.quorum.ssl.principal.mapping.rules=RULE:^CN=spot-node$/cpgen-node/,DEFAULT
+    listener.name.quorum.ssl.principal.mapping.rules=RULE:^CN=shop-node$/cpgen-node/,DEFAULT
     default.replication.factor=3
     min.insync.replicas=2
     unclean.leader.election.enable=false
@@ -824,18 +815,18 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: "4b309119b4cc64bf7aafd0ee2ce5cd29"
+  checksum: a09b8a2de17159b14d5356a154c6467a
 ---
 # Source: cpgen/kraft/configmap-live.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-kraft-live
+  name: shop-kraft-live
   namespace: released
   labels:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -844,21 +835,15 @@ metadata:
     kustomize.toolkit.fluxcd.io/substitute: disabled
 data:
   quorum: |
-    spot-kraft-0.spot-kraft-headless.released.svc.cluster.local:9090
-    spot-kraft-1.spot-kraft-headless.released.svc.cluster.local:9090
-    spot-kraft-2.spot-kraft-headless.released.svc.cluster.local:9090
+    shop-kraft-0.shop-kraft-headless.released.svc.cluster.local:9090
   brokers: |
-    spot-kafka-0.spot-kafka-headless.released.svc.cluster.local:9092
-    spot-kafka-1.spot-kafka-headless.released.svc.cluster.local:9092
-    spot-kafka-2.spot-kafka-headless.released.svc.cluster.local:9092
+    shop-kafka-0.shop-kafka-headless.released.svc.cluster.local:9092
+    shop-kafka-1.shop-kafka-headless.released.svc.cluster.local:9092
+    shop-kafka-2.shop-kafka-headless.released.svc.cluster.local:9092
   members: |
-    spot-kraft-0.spot-kraft-headless.released.svc.cluster.local:9090
-    spot-kraft-1.spot-kraft-headless.released.svc.cluster.local:9090
-    spot-kraft-2.spot-kraft-headless.released.svc.cluster.local:9090
+    shop-kraft-0.shop-kraft-headless.released.svc.cluster.local:9090
   hold-seconds: |
     60
-  hook-seconds: |
-    40
   jolokia.sh: |
     # answer HOST MBEAN [ATTRIBUTE]: prints what the process there replies, as JSON.
     answer() {
@@ -1063,12 +1048,12 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-kraft-exporter
+  name: shop-kraft-exporter
   namespace: released
   labels:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -1131,12 +1116,12 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-kraft-tls-agent
+  name: shop-kraft-tls-agent
   namespace: released
   labels:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -1145,18 +1130,18 @@ metadata:
     cpgen.dev/jar-source: java/src/main/java/dev/cpgen/tls
 data: {}
 binaryData:
-  cpgen.jar: UEsDBAoAAAgAAAAAQQAAAAAAAAAAAAAAAAAJAAAATUVUQS1JTkYvUEsDBBQAAAgIAAAAQQAHuPLnQwAAAEEAAAAUAAAATUVUQS1JTkYvTUFOSUZFU1QuTUbzTczLTEstLtENSy0qzszPs1Iw1DPg5QooSs1NzMzTdc5JLC62UkhJLdNLLkhPzdMrySnW806tDC7JL0ot5uXi5QIAUEsDBAoAAAgAAAAAQQAAAAAAAAAAAAAAAAAEAAAAZGV2L1BLAwQKAAAIAAAAAEEAAAAAAAAAAAAAAAAACgAAAGRldi9jcGdlbi9QSwMECgAACAAAAABBAAAAAAAAAAAAAAAAAA4AAABkZXYvY3BnZW4vdGxzL1BLAwQKAAAIAAAAAEEAAAAAAAAAAAAAAAAAEQAAAGRldi9jcGdlbi9jb21tb24vUEsDBBQAAAgIAAAAQQDNVwIwFwIAAHADAAAdAAAAZGV2L2NwZ2VuL2NvbW1vbi9DbGllbnQuY2xhc3N1U0tv00AQ/jZxsq3j5lnahlD64JVnLU4IgrhUVEJKm0qpKiFOjr20Ls7a8qPlHyFxgkuLQMCNA/+IC2XsQJVAsOWd9cw3s5+/GX//+fELgAfQVaSQ5lA0ZJBlKJ4Yp4buGPJI7w9PhBkyZB/b0g6fMKTrjUOOOYbFBBSFtqPv+64n/NAWgQoeF8oxrCRhabv6S9sRet8Tsu+FtitVLCDPUdBQRImhMo3boSVgyEtx9kx6UTgIfWGMGHbqvWngvhEed1/0/ndKtzEOUWSiTjfmV9GwiGsMiuMaFhGtz0Q2DlUsY4WjquF6LEplBoohYzpuIDhu/AEkqh0c++6ZMXSEihpualjDOsOCYVmDyPN8EQRi4uDpjG4s7ybDsiVOddM7ElI33dHIlfq2YwtJrVC2XUswFHq2FHvRaCj8gziRAkSJ6rZnSvVbj7/61SVag9AwX+0aXlKFo8FQ/jefQX362hSJtgFHe1KP/lWEUAM38k0Rt5EhN6a8FSNxHxs0ZfGVopvmDAy36G2VLCObaV6AvacNw21as4kzh3ncwV1KiKFvk0Tg4Sfw5xeY7zXTn6F+gLbbap+j3P6GdbJLb1Ddo315vM89UjpV5Ryrna+td1SghCViUqOiTXTIppLjqMW05jGHAiGKhCkRqkA/Rxn3KKJDuSQHzXadg3MaDcZRuySCypWLHImX/yDuTUpSyLbo6SQfvfULUEsDBBQAAAgIAAAAQQDd6OIwlgoAAJIWAAAfAAAAZGV2L2NwZ2VuL3Rscy9DcmVkZW50aWFscy5jbGFzc7VYeXwcZRl+vuxmZ7OZtOm20AZKs0Baks2xASy0TYS229LGpmlpQkpTUKa702bIZGfZmU0bFMUqnoi3kuKJSjyitkrTpJVDUVREvC8U71vxPgAp8flmd5PdZjfmH3+/ZOY73u/93uN5j9lHnjt5P4DLxaIAyuBR4FVRDp9A9Y3akBYxtcSByI59N+oxR8DXbiQM5woBT31DbwX8qFAQUFEJVaAmrg9FYskDeiLimHYkmtLjesIxNNMWKI/1a0ZCINg5w7PbSRmJA22SywIVCyULz4A+LOeLVATlvFJLO/1WynAM3Q5SxiUqzsLZAksHtQE9aiVimrPbcPo5sh0t4fCiVfWzb2iYvRTgJctU1EhmyqCVTjh6PAiBJUGaYIncPU8aYYXA2iIM57PS0KsgREnP3NiYNsy4ngqgFh4/LhSock3WYuuxlO7YfqyklSK6E8uaMrsewEWoV9CgIozGAtd0D9uOPkhbHdCdnSkrqaecYYE18xK7iGUUNBeyd5crEUGrgotVXIJLKaC7nzCsyH7D1CM7NadfoMzaL9BW5N69JS8u4OA6ZbWKywhFKIROil6f8WghbZZB2jHMSKdhO22VWIt1CtpUtOP5AgsKtwX8hqOnNMdKCZxdn3+6I7tODldivYINKjYimtOxgIRi9Wt2l37IcQOgT57YrOIqbBHwJtzlJfX5Ns2ETZu0XoeKF2AbOaR02zKHdIH60lAt1FXBdoFlhRudRmJgR9IxrEQAO7BTwdUqdqFbYHEh3VV80Ig+/RCtwMElRa25t7MU97aGPnnBNSp6sVsgkNK1eEbWGQWKeqYw2mqxR0Uf9lISLZnUE3GB5nlFajZcXBbXSxYvFFheH52b8AYVGvbR546Vk7XQL9Ny7UBchQ4C12u6MIn8T7TZDm0wKFnw1RaEB/0qDNxIFo4uWYQK4LU/nYhJQ0Z2Mh8aTFg64WBiUEFChYVkLkXM5k1bUQJCbyYJleJYWj55V0qFDZm8bSvFPCdwbn3pAwEM4aCCQyqGcTNJZ9FFLdMkqK2UhJVjZaJrRTGO05SuFC9RcQteygCIZZYFWuvnOlM0jkzcquLlsjiVx0zL1hW8Igd5l7CnP2Ud1PaZegCHcZuKV+HVzLBaPN6dTiYZebZUf1k+8qZPMGMH0ITXqnidxE45BTKScuV2FW/AHTKGbkq7xeys+tmiyTB5E96s4C0q3oq3CSwqrIY7ZYpWY0zOxn7XZ+RTVzoCCvPaO1S8E3cy5zDFy+s7ithGwRGBC9xllow0a+ZwRF4XuXZ169rozL0yyb5LxbvxHpaMPHlkos2ynfN8m9TzfbJev19gV8kqMzePMy/amTKGuL5NHyb7EXxAxQelj6ti/XpsoFczjTip5M49KkbxYcYMLdGddjUn71aeT8SMpGYKhLNaHJrhLpuIyCGSRQpoedVHcbuCj1H1+Z1Q8PEs7QzpFj3B4mB2Z+ebD8V0N3H68UnmOMMJsWKEtITl9OupkJ0RuSl0sN+I9YcSuh7nZojAdLSUE8AYjsm241NnYGy6pZDOu1fFcYwzFRt2t3Egocc3Dsv46yzZfRGbfkwIrLfMOCWJ89qDoaRmpOxQ3ApRspCTSttOSNcokitnG2WSRNEN0yImKUgAJ3FKwWdU3If7GXaFN2613ALji1lDuswNuZw1NxKKaNkXhFf2YCP4rIrP4SHGjWxt0vtMI0aE5KWvGfzkNl34fEHFw/giRaEgxv5hWTBK0jf0yuL8ZRWP4CuZHkpWzC5tUM/rEwqLgTxwgx+PseNpaZEJ4usqvoFv0iOuF23ZkZZwYB/zSnTrho4uYjvXtBLead2P79KJtm22sAO2mf70lrzYbMl2z55tm/f48QP2ZwWUA9Io5T27runu8eNHDA656/o0s29aZEJIskJFrTgVW8j6rnelB/fpqR6Z+rgh6/pM9SvMSKWRRZ2nAW8r+EUuF9NeHTumd6hst6PFBrZryex1FRK5mpNOcdw+r/6uvRjRFRTAZ9idxoAuk5lMFrsYjgeJvtq5AqKvoZeSu/TbdD1pu6WoNHmxSKQPTG1wX1yryzaqda00fHFV6PVAt5VOxXSJLZ7MY94iD3Bpo2XRWyktuV3nF0/cXujD3wL4O/6h4J/yo+dfLBczYhiJIWtAz0qT+Q66SpNVk0C4M9+HWcIM060MfnaDdZ2WNZBOzv0VU3CwZzhZLFL3FimDs1lENdPsZvPd5sdT9IuYG+R+PMPaKc7Etx/Psm6LEsCmsZ4LYIq9hRCqKBOeXCXMl6PTdRcV0vbnTFU5mD979P9vuPlvZq6c++xcxq7GHQt9wseCIRQVf8ST1XjSLwIMcZYkk8Foh5jpQwkmupDI1SOn37BZEOJ6SIsPSc/Ysk1ROxIscVFTY/dkK6JKYOW87KSIhcxpc5MyfjPEaGVpK+Mnvg/L8C2o/Bb/Nmdl+A7n38ubf5/zx/PmP0S1/PmB42r5G4L7DrrvAP/5CU/KJzhqJ61X/oQQPgERbjwOJdx0HFXh5uOoPsZ1gR/zeTZPyKcXS1HBmxagBotxDmX7CX5KDpJTG2kE3xeegn9P+CT3MYGlHJyTG5zrDk5g+dFpxj73yAr8jE8vxz+neDW8KMPycX5F+Pi+7RRq95zA+Z3BC4J1E1jluQ9NE2iZwPMmsUZge9MkrhCscHs52CTwICJdzbnNdd4ab3Z7rRxl9teV15SHJ7G1DOTVOYGuESxrzC1NoGcc11YHxnHd7tGph0an7m4cx4uOunaVQl9Avaknn3X87l+Jbqzix9JFuJnvWzi/FfX4JSnORflp1Cry78rTOE9BhIP2p1H2DBnla8xPe2oqNZ7IuiMankCss/EkDgCTGCjj4ybB3fQkXlxGBdZub3wYFY2TeJlA01E5CWYmo6joamoexyubHiCrcpyPZrb8l2AN/XM4K/8KKHw2cbeFqIgwjbaS7mI0ct7MdSl7BN7TaFTA5m7tFMUsc6U3IRQcnkKV/D0s4u4edpfK8/T5lWuoX/P5G4xnYTbAFQnj9vC9UMbxmsbMaxyvH0ED16oya1W5tbO4Vs2FanemeEfh9YxNOyDo2mg1gXgZRb+cqq12hS5H2br1ElBs47MQauBbriySF0/gjZ5JvF0acORMDLZNayDv+S1+l2VwDz0jb7s+PI67uqSohNZ7d9PEdy8/Au8xDj5EeNzF1zg+cgRVpzC2J/iJEzj6QCPXPz2CleGw+14czswrG+U8R3lCUh6bVm0V4wtYT1U2MMo2UtUoY24TEbWZXtyCXdiK69DhqlsJ77NYqmDknNqKAul/jz9kpe+i9B6+V0oRGTOTI1gezg6PYJGUoOkkHgAKpVjgHtrOQOwixne4t3kg6vJuKZPtdvaWx/iWkNojPUYjF0blplxUjnRlnXBmYNZOB+aIDEya9MFxfN47ts43OvXE6NQkXS9ogy5KMlYQg7sQYvRtwjWUtZe7u3E1+tCDvRxd50p9KcqfRZUbgCFaioMpnvEp8Lt/V2bW+JQwHnsK3vzYHKsOyBqRlyolUmqYJb4kGJGPCgS/Oo6vHZkF0AykWnKgXEpQevAnd/vP+AvfdVz+K4n+7T6fdp//wWl4hFeUC7+ciwpR6aZrWbwXiGrU/BdQSwMEFAAACAgAAABBAEFJaIoECgAAORQAABkAAABkZXYvY3BnZW4vdGxzL0hvc3RzLmNsYXNztVd3XBvXHf8+rRPiGWPZxhZeiYttIQHyHuCFMY5pARPLKwbsHNIZzog7WXfCkCZt0r3TpE0a0pWmwx1u66StDE7jOk0bN2marnQk6W7TvXddj/7ecSABwuaffj6gu3vvN7+/8X7vqctnzgJYxxb64IBTgovDDQ9D8VG5V44kZK0zsqvjqBIzGTwbVU01NzM4g+X7JHgZZlpEaVNNRGpTKbm/UTVMHyQ4vShkmCXHe5WUqRpKvCpBO4qmpIxCTEORhOkcxZjBMC0roUlOkuhOhTQtDTaOV19TPnHJh5mYJWE2RwnmkDVxpTcSS3YqWsRMGJGdumEaDG7VVHroWTa5TEu9sL2mEAGUSpjHMR8LGIrGbjN4SVhKNvUUQ0kwl7vBXicJi3CdhOs5FuMlDP6JJAxSl2w0K32mheRBwbGEYymWMbg0a3lWMI+3EsrHhCVqplSt00/RC3NUoJJhTo/crdTpWkw296tmF70ZpqwJEMYAOsw4BlB7yYcgIhzLsYLBR7wp0xCCGGbn4z8oyFdxrMYaSo6EonUKUnKpQWys41iPDQwFRrrDsDiEmIa8WmeihmOjcMHVRVETUdjMsQVbSZwcj4/TPxK8g15sYwjEdM1M6YmEkhrNsipN7lEMIWY7Rz12EOSqFlf6dh2ZRFSDFzuJSNPjSpUaF+a/lONlaKS1XjmRVgTjtZLS9sYPhrAXuxjm5lh2LK2n0j1VvTolgSHhRopxNjPqBE3MVHWtEC0oFZW4h2Mv9lHCmXrUBm9sUuRE7ADHTYLWLWBOetFKVrcZoQr6F9vtHIdwWGwnEyolVzBPLBvKWycuCvxkjg7EGBw6IbAk2DrFGlI4joBs9lD0ahMJilKwMZ+/VhBVsre6cktbPFzmRTcDhNU9HBp0Bp5Skgk5puxQU6IA1+cxfkqp7cUxMqe1rbWtvV3INzhMId9nyycrvehlYNVit4+jH7cQ/CKEsqpRCc3L1VzXJaeiyrG0osUUy4dbyYfW5ZUbqtrDgv8VHK8URST1yGasSzF8uAOvkvBqjtfgtQyLLUmGEkunVLM/EqMuGTmwZvmGOtEuj6hUvwpDKbXCaNoCuTZBaaPJptqrNIvMptwa031yABXov14E7Q3UfIJ5g/Mm0XvfPKEaR5vqW/E2CXeK/H87w4wsQYNmKp2K1frGMNrrNSJv7+Z4hyhbD4EjJwxR2vdw3CtKuyAma7pGziWEEfcJhLd6cb8wc0v1oVsryuuaNwVbD1WE28PlPrwH75XwPo734wFqbFkvUqSqL9IimwIRAjim9yTVBMFVOXmLm8hYIwLyIMcH8SGSngWagrC8hVhjalKmrA3ZAPZlYyWnza5IH5FFxtCSwI/ghISPcnxM1OLSqbGRA6RcxFR4/AmOk/jkaNYQ0qsmT7oJrjUNM1kh/jTHKXH8SKpR35M0+314GJ+R8FmOz4nlCXg2jSh0HaFGKahPcwyK9u3uTOnpZAHO4BEJn+d4FGdHTqHhrNIpoAS/a/euXXsolo3jt6wWdY7jMXyRodDUG/XjSqpONpRsR82lzlO6wqEvcXwZT1BeUY9T5B5RjrkIDK8KBnpQC3bgKxxP4imyy1RE31h5jew4ktas+om0pJS4VYCk9ml8TcIzHF/HN8ZgNkYbNQlZ67cAZLg+eHWZ5Qf9cIJaxLfxrITvcHwX3xs5CjTFpFJSzNp4PKUYVOOcUoPa0rZ+kR90qORzwW7I43hrhILnOJ4XqVhEYsQsZO9J+AHDglGuvVq3ph/XBEF9X0xJCoNFLv6I48eiat10cpmKFz+l1hjy4udUx231rYeq2kNtN4rIvsjxS/yKMs3uowzbJ83Za+RyrmOE6vbm6OHm2qZ6UtxAg+LINLNPnMdOmnoc1LwbWg7Xbt++uz4aFSsShbuOjnCG6Y2qpjSnezqU1B65Q+SnLzuMZstqZO6c/AjJdk4yIWrKsW4it0UWRNVOasrpFL23jZO4caLE0OYpqMnDt7lm3LE3ycE7CasnppPjlE4bbBlXPXbymXiQ0BvNDcqfC3Z7y0q6QQxdciJqf48SUyASck9HXC4bNqJsOcOyqZ3gQmlUT6fEyW/FzxrnqwQh9Z9tum5SFcrJJsXs0uPGdA9jPuZgTonRBaaCuWnez8pUtV69W7FFD8/HO+QYjeL9DPflmmMTDgvdKWvxhGKUNep6dzpfikzGuKc/mQ/HyWenXBF1ciIRpVtGjZeJdGbVkYiXFdAAxraSk4U+xtk0iRVxNp0VjwwSufyNFt5kiHxkxMXCntyvp///Dk99c1jl1XmvBlIxBCozacxgszj+i4vFWOFldBd0trJ26qANGiVmXUI2DMWQWCmNsFPyXWLzGRZenZQqa5iYrksz6cChhoRS/Bq/ofn/t9bX7+j79znff6CbsUPcrmnlj7SygJ407cIdOg32EL0w/Il+PdbiLHjxZ/yFGIiUlcJF68Djj0C66TQKmkJ+3xC4g85o/xDmMjRXDmEhwwBW00sZwzkEq10BV/gMQkAGVQOYW0GfGaz03JzB2kFUD2GTA/tPXHky5K8dERUeQp2DhLgrToX8N9irDWfQBDSH/M1jNArxts4q8WYrdQfclZa+kgrrbeVYbc9UnLKwEI4uJheBufQbQCVhFcU8qHTxvoWQeRALaWJYhL9aOEmXEJDE36K1F+CYfQmLJQTpawV94W+WwL/TraEEc4bxwl2El4ue+228GkOPoYUMDZ1DyxB2MzRV2LbPrbBMbw6TrdERK188gYWhJ1AaDtFiBvv9Bx0ZtA3i5iHEiSCc9cFvqSkjH5agmu7we7HMsrkYrlGbL2CBo9Q28x9kJl107QwI0jAggl0c8nf5j2aQ8CfFI3VqXDKESf4/8S87Ge4mLolWnw/70xkcvx887H95BrcNQHKdgMu5yXa6may/XYTpPAoG8boTcIs4kfMiSLb7W8SbFbpAtSfgcQ7hjQ7MH4C3WCJR7kG8JYO7BjC7MuBxWXs5KD1KdEWV4UG8cwjvcuCkf2AQ7yadH8jgwxl8vNpNqfgpC+OAO4OHBlBcGXC7MsgMCwg/jKEMvlDtIbLH6YboOYPzwBC+SqJG8d2M6fQboSxZjuuwghBeSVfkVejGatxGz9uxBndiHe7BejyADThLUTiPGjxLKD9HTxGLDnC/cyu7jACzAtJSS/8X4aHQXCGBkoQ7KJ3sPVqkF9CX44oYKfJtOmiTXUApZV/RRVRJNC7/m2hdFKv/UHzvHY3vAfJCdIZFIStSA5gVOoNvgmroW04qjO8TxKFTjaFTVpDnUeq/YLtdBDHP1NHKdkr/esuNQjhLt5It9P9CsU80O1vLWtIstJSEbEgH8UP/T/w/y+AXlBUnR3NpWOhG6kCbKG830tclC+fLEJ4upMOGKJnH+vUyH5xsBvOz2dZ3CZsLcTFnLMDmsQUI/A9QSwMEFAAACAgAAABBAIIeD1QdEAAAdiEAAB0AAABkZXYvY3BnZW4vdGxzL0tleVN0b3Jlcy5jbGFzc51aC3xU1Zn/f3ndyeTycHg5UXFASPMkCqKQWDAJAQfyMglBiEovk0syZDIzzL0TiNb6WFsVi69qK7a11mpRay0gDAnUatutu+tu9/3qut3t7nZfZd+vLq5C/+fOK5NMgC6/+d17zznf+c73fpzw3rlT3wFwo4y7UYBCDUU6ilEimLfHGDXq43YwVN8bHDFjvYY1LCi5KRgO2usEhZVVfRpcgsuycLcY1lC7EXVDQ2EpyqBrmKVjNuYIFg2Yo/WB6KAZrrdDVv0Wc6zHjsRMS1BkmWZYMKcti4c4GtX+y3R4MI+H7o6EBsyYYH4SKByM1O8Ohsz6LsMeanQTcoGOhVhEZKGgZQuqK/MBVuXf7UW5hit0XImrcugMREZGIuH6llDQDBNnUcw0BgS1F0LtUN8Vi0TNmB00LYeJq3X4sERQGjUsa18kNkCeF+YH13CNYK6zFDLCg/U9diwYHizDclRo+JiOSlQJPNOPFxREdgsaU6RN2tvYP31qBjGUoUZHLeoEWiASHiVJlEZ+Zqn4ekGFs2SZgXgsaI/VbzLDZswI9aTGrfsDZtQORsIarhMszVLhD4XMQSPUFBuMj1CwGbhSrML1GlbruIHWmCOGMcs2R2hyZow2sCBJEinqIjs2mTKNEdK/Fg0aGnXchI+njdfZnTlA4B407XbTsoxBk7ZUWTVdNh66wnodN6OJzI8Yw2ZLJBww7G1Be4hflm2EbaqvIo+g8yBzowUbNLTq2IhNaZpy6aawo2oUInUL8mHtc1Msfh2bsYUmaO4PKkus9Ff1udAuKKu3R6L1luNJGjoFl+eqqy0YHu50mHfjVnRr6NHRi61pWjJwG/kgXyXEbykGV+bVe3/bTNgbq3Zo2EYnnhIzXNhOTTruVDdsjtUlKXWjD/0qytxOT8jD9A7FdRnuVCB1xXD+zXtY7dqlIwA6ocsKDJkD8RDVWF7ZlidQNW7erEREp5ifcbsV0YynKZca0hHEHiqAFEVCo0RVObNacwXhQojCSjKjUIV1RBSq2SlUPcFdIW7WsFewPHe/YRPvrridlHlTeqTUY+mwEWdADdAybHNDMGYGeERQaab7khQyA/L8TGjYR+nki0NujKJQPe7ScTc+SWuxHGGkIMY6jBFF02WVk6Nej2k3luFTuFfDfTruxwOCWTmr1FrQZoQgS0rtk/f6U/NE8CA+reEzOh7Cw+lQlwNCfQ0ZVoe533ZS0A6144COR/FZ+kXYmc517M5deyhGcvuYwJubhFpi5gAjUNAIWS48QUO1rNAKmqmjWPXhxlI8peNzeJrEm+EBS8WBGRx1hwL+vI4v4FnaRsgMDypQkuhXC8/p+CK+xCRgxXclhalk4PfnDUGC9Ur6X9HxAr5KJ2c4to1g2GLSnHJ4irmqHR7mbm56CS9r+LqOw3iF1piV3tat/g0MfzEjPBAZSQ48ORpQc41q/2s6vqECqMuOJOlRlHxTxxv4FtmKmSMR5SkV+YiYPuXCUQHcOIg3lS8fF6zNI7pLmanq86BQcViGkzrGMUFR7mOaMbuMIG0imNc98iCe0QDynZkPp3L315RMvq3jLXyH2rFMO+0YgjWXxF8eUXlQhPUeCmm9C99j7lGmaMfijMaOMYYizEJOGB/Fr+r4gcpPZYPZkz0oUdK5Fb+u4zfwnkBX1UpTKNQ8ZitfvTx/Iu9vLsVv4YcaflvH7+B3BUsyUIEhI0bWSDKNxogNtCTHxOX293TuXLNm9dqdTOzlbdN2pCAbld3/vtL7HwiuruxvnhlSaVdTnP+x4Io69a+5dZO/w9fS2t3r3+hvaeptdWYVxj/V8SP8GQ007RXcMlnoCmePuTduhgOm45Vl+HMdP8ZfCIrNkahSUnna9DO1S7ocJc0/wV9p+Gsdf4OfMsTl2kuXqkL0gIqSu4NUiJLsspmThuNZbcyotJq/U4Hx73OcUq1o+Md0cZQhRuGvv231tWtbsge5cQb/pOGfdfyLii8L85OviungXaYHLvybKmL+XYWLfDFGoftPHf+F/1bB3bQnndQatmOU0eoZDTmXzkk7HTWWJp30f3WcxQcUueOkgt4LOOh0LfwSNeuHOj7COcW4oQJT3QXOmVptqyrjIPWJK0UE9Xn1OHO8KJNCKdKkWJcS0XJyHbsXBv5o3J4SDlKefkmRU1FWqotbyhh1g1ZbcJjMLa68AD3K1A/KLF1myxyVM4bMwHA3S/J9lvK+C2zcodTmxnpGNvHoMk/m80g7oioIpsS0q1CeaqZRk4XsNvpbaEFyuS5eKU8GIr9THAfMbO+V3tHfMqO3ueRKVUeZMXYbCuFiXa4WH51kMMckBdfP7GQzm6OSx1JdrpFlSh6T0VVMCwD5fK7RLRXyMU0qdalSeXjxhc9T5fPeOCWqSc2kYt/fme2EhM1VeZaR7jhVMGJO7oCkXpdrVftTGInbHtr3+lJysUqX62U1vYmBM8hOwTNdGgrsRl3WKLBCli6MONKgS6PcxPGgqr6mRIKMof1E1ql967NF5sV8fqqcpgqT/c0o56lmlQOkSZdmaaEO7IgKzk2xmDGmmpiq/hZFZasuG4XtkWZHUkuVlf15nCTPnCZ+pqz+ixvCGdmiS5u0J9M1CUtFuS0X51hx0d9y0TPYbQj7r8LNW3rUcbcq1+jO3hZcyHAnJZ8z0qvLVulTFxkRddtQnnUmf5ghJdXt0qf6lL/epst22cFaSJUCRsy5p8iU1lN7lkdZH8gdutwpO+liySajlykx6emjl1pCzXTF8P/sQsSY1rV2Rs1wpmuVgC4DQgLnMJZ1xu2MEASbLqkpymJrzMayyYgcuQ/qMiRBupiVTKRXVOaHVZJ3y7CENBnRJawuyubnA1TOGopYpibRnNuI3qFYZJ+xK2S6JSIxXSyhymYZAwM98WiU7aNlDmSrtdwd6t5FRqdJqyUSHUvyVyr7ZUyTu3S5W9i1+XLhMoVcBp7e0NTb2e5v2dne2dfKOqTtYjsalUI+pcu9ch9NNNkLbL+A4VxYM5PwzpDfR+UBpZdfEdTMoI98rQJzelfT1p7Wne3+tjZ/j0A2U8bp+5s+IxQn2aU9wcGwYceVstfl3j3e9Es1DusaKYqWyIAy0bZg2OyIj+xSlxC7lFe5M8Fd3XSOONF7YWW+SzlSPYsCDwyTgNRmjQaR3FIYi6vrq55IPBYwk/46O3OFukIhY6pujkTYLcSMaLtpD0UGrDkl8oxbPi9f0ORZVoNyiMVq9txgeDQybKaOT95ybTTUfQPD4rOT7S8FmER6Cy0iZFrL2iKR4Xj0wuEhZ2PvWDRfXZcv0E9H0WKEQj2sI1kwfFFwc2t3d2d3gy9ghMMR26du6XyGjznP5/iub3csMuKzh0xfV2u7T1mT5YvsJkSPyZhnN/jEJV9mDpWcbt8mfS75Cmul3PlJdcMKJ/u6hKXAwlygdHfmkq9NW0tfP7nkZfYT6bVJ04dZT9WTplcZSWRK25ek6hs0nYBRR5hv0sZk0vqeYcslbMxnSeY8Z4ptd+e2pu4Of8emBkcUWekMm2bU8gVtyzeJtVrfLjNgxC3TAU4Kyhe0fPFw3FK2SKHRqfzhsBlrCZFyk0XO8fTd1sWsRJNEuniaEZTFUxIY17HoKQDYDpfLg/JpiHyGowLshEf9MYDfHnWf7rxnYw7XH1Lr8jBrWKgLQ34/wq9bUOjg8VWfhFSfhrb9JEpPwF1dcwJzq2vGMX8cl5/A4qOEETnA50Kou8ZrePIS4l2G+Wz1r0aFPOpQI1KNUvmsHEzhDxO7wr+8unBl4VtYOo5l46g+jEVtx7CyJoE1p7AOSKC5aBy3HHVAZ2EuVqTe1xKNOrScjTtQzbkVnK3BZagle3U8vl4e44qGgi4Na+flUPE4NqWoGOB2hXqlpy1FRJtijd8d4+g6hCtPo2+757aik9hxGmXba07ijtL52JmAcdSR2gFHjkV8rqL8rsflWE0N3OAc7YJ8iOs0lhnZs93qzyz8Umcv4cnCd2m1x5zAYAGOZERZ4iysJYratEIK3uBsGQFOVXuGJzBSABIZHUesrZqKaD+NUSpof0dtAmMTuEfQUOQtmgAj/yG5R309IngHSxuKvcWexxN48hBe9BYXeosTeEaNnxlI4FBDSa235BS+rMT+/HPnv+eMXkyOUHL4/NFxfC2BVxu00zi4Pbv4OvHWKkzqw3PkJI41uJzVE0CNt8Tr8mrjSEzglBD49DZn6W3Aq2VG76RHdQR3Pg7jByT0uw6hpx3k3/cWn8K76jxOvZKh/bsZ2k9j6fYkZMacfu0YfvMkfq9Bc075wyQn537m1Tx/lMCfKJ7O/Xgc7zc4FP7lBP6WYiv1libFhmvUlyO2f2hwkwtXAj87hX8lre4E/uPw+R/xtBqF+H8AR39el+fIOH6e4fTwuXuVMdWN4/+qa/nImswBLOVzHS12PRbgZlyFJo6a6XQt6McG7EMr7sJGPEBDfYyzL8GPN7EFp/l+G234IdrxPjrwU3RKEbpkEcuKxeiWVeiRLeiVDmyVHvRJHNtoO9vlafTLC7hdXub3q7hTXsdOOY5PyAQMx1S74TqPShTTWJ3fqPN7EPgIt2pYyt8HCH2E3cnvjzBXwxmuf4Cq83Tx6ds+IJ+POnZcQKNfQat+Qtm0smPSVUyvBF6pPo7FaWttq0kJ/ematKm2U2TnOwjkrq2bkIJCzh1URv0u5tR5ixLiOqRs8r26usKE6ASbW3tK5qY0ocx8Qi5j5fKOLBiXRfPkioRc1VDiLalLyJKELH8OC5wtdYoI+sz3aaE0unkdx2RFnQo+cp0TfA6fDx4l5T7q5Wly4rzJT3JcSw096cw7b84nx7UpLTdTv4BJ6EH19xKGhiAh9lB/w7gDIYbkEVgMhE8ixt0RPIMoJbAXX+X7Ja4chu1oZwlKPsQsCvYc1jgaOMjfWWxuZmD7AHMobMaVcXKejGljJFgFxfba47KSdt1QpGycEqEUOHWDt6hwQtYWKLsel49TIDdz5i2pmJANnJRbErK5uiYrS28xDfjn2diUjLj7UcqDZtNKy3E3buS7AZ/M0blbXRqmSKpnMlERbc486RiXri3VwpzWU51FOpsAwH00jPsZyh+YguisY1AK0fucVcZzZ/WEbGNjIP3ihEG5vaOOPHxiXHY1FNV4i2rJVUJ2K2upUMay5zAWUwQczk8NdVpDsbckIXu9xW/XVRe9JfHthcdkX8+43HOEEr0SFVglEbK1Hs18T043DzHmP0yIRwhzgJH/Ybrio46qGlF0nhNJjzjjKGu5JsMQTSLnyWXJlAVOO2uus1M8xq2u5VJMP0/hqNR6XXWKxfaaWsrv/tp34at1mPF28NuT/C5rKHL8Y2/d2yptljIXl/OUq5mZKzJ8JHP141x9gutPkq/HmVKfcnioVzyUq//K4Lh0hvoyFGWm0nRrZ6nAbHorlCedGPeUfI7vzdAZeUSec55fcp7PO88XnOeLzvMl5/l15/mK83zNeb7uPN9wnkfkGNQfQkTelBNyEt5fAFBLAwQUAAAICAAAAEEAUZVb20oJAAAOEgAAFwAAAGRldi9jcGdlbi90bHMvUGVtLmNsYXNzjVgJeBPHFf7Hlr2yWMAIAggMEYRDtiyLcgUsB7BlAcIHLjIG44R4vVrsxfKuol0ZnNLQJE2PpHd6QJpeKa3b9CKklW2cOvRK2zS97zu97/vOl4S+Wa9sYckEvg/N7Js37/3vnBk/+fzFCQA34hkXilAswCGiBKUM5celQSmYkLTe4P6e44psMpTWqZpq7mAo9lV2CHAyLLSY0qaaCNanUtJQs2qYLghczhyGCmtV1YMNQ6ZirUe1ZNqMmSlFGijDXMwTMF9EORYwrLJ4NWKW+6SUoZjBmClpcSkVD09+GwwlB9t337qNYVlzHrPNFHJhIRYJuE7EYiy5wgjSqmq9DM5exeR4SN5K3+yCKrsaXHDBw72xjFT7uhoqO5yooOnhmi0btruwEtcL8IpYhdUMay1BhiKnU6o5FJSVFImiH/WYKkumsluSTT01xDCHtEc1g0yTFYaQDSAHYKiy+ZpEhTiANSLWYh3Dol5FU1K0mMNH9gVs8WRejuOzGqyohfVEgmKr6lpoDnyoFFAlwo9qklmIidynmlyTnmJY7MuVFLXpJKcGQQEbRLwIGxnc+SwMQp9ktConTSuVjvAdm0VswVYGh2aRF2Vl5yRgSAAFf+XV3SOglmF1AZ7DFLQcvjmow00CdojYiV0M86ZR8hwmXFI8znCdLx8Fx1uHBhFhbp6gGpGBpDkkIMKw7kq9e6yoJGL2d+SkrCS5F53Yw7DE7FNSilc1vJrulaeBudCIKM+6fTPUZ/OjowzNaBHQKmI/2hgWxJXBoJykFAiaCSPYpgwQ+qZIJ4MnJzwppVc5GWyTTIqBRslzADEB7SIOooOwzMJH5g1IpkxAGTblYuFVElNuSyuUxlfk0+T2lslNpOYwOgUcEdHFfZWnpiUr3HFM1eJO3MJwkGyo6VeGbMekNVKRGkqaStxrUTVvW6Sl1ivr2iD5zKua3hOq2eft1pOKZhgJb7JfNrZ5A6ae7KdB063N3S5sx60iuiExiFSCbemehCo3KVSRy30zK25qkVJZRlyAIuIYerP48/kmZdYnenWi9w3MzF47cC6oOC6gX0QCA9nWZDmjQTKUrZspCUlKizqgNCqyHuduqbiiwibZ1tirlnN1EUncRj2pN6WnkzxhogU1GzAFpEUM4gTD0tlEUoePWzNe2wUyr6uBO2RIxO14CYOL0EY0zk6F4vBZDbMZLxVxB04TIisQ1C+ocVLr5It34i4Bd/OG+fIsiClfkhenemTNNXTFaX7qCq/IqzwjqcjBtqZwbJuNkPhjRHPhHng4kleLuBf3MczPds62lDpIA8M2X3MBWfb+PBz2Np4sTryWoSgS5kfQ60W8gbeVUqoRKWE48SZSFdtbv3HLVp6ukXBjrN6JN1OhHuCTtzLMnV4lkgtncFbAA9xZb89LvJjaq0lmOqVMt/ir+WqKPcTFvkPEO/Eu3sjpLOdLDCtmmpxjVWUH3/QeEQ/xmDsM2sAJ50S8D++nJOBSOpSUemyIp+uslTQp5gMiPoiHyS2D9g7rWD3ixIepZ2cLP64rvPRNb4+S0LVer6l7+ZKcMnkFfVTEx3A+N/tmqxN7lYr4Aqg9P5qXc9NWuvAJZASMiBjFWKECmdI0T7Fm7Xr2OrGYW5AfAzfdqcZFPIZPUvQGpH4lrGvU3Q9ReGnGz39+oVk3e/RySQIepyDlXab2p82pQ92FCRTz+vu0iM/gs5RYFlzBF7WLbwJPiPg8v8q4TpD1inUF4uQvingSX6JQWGS+pashGuXxmsCXRXyFh32OqU9p5fSv8T1f51Uf5ZeibzJsCfB/DZE90VavjxLYeyoS9lbubDsQ7ahvj3jpOLIYfF1HA7f4K615pLWRH0PfFvEdfJf0yvpAUk1cPacLHGWEImy1rPnNqqa0pgd6lFS71MMFifIV16E1LyCXH/whXommJPe3SElbimvq3CYZZTm1t+8a5NUVus3NuIqEdpDW4n5+jhwoIPJaJFylLQn4BbWlrgbyk2ldrWquVu356qlT1MkJ++LviunplKzstuLkpKtGDeenw6xB103DTEnJFsXs0+PG/FL8wYU/4k8C/szL4C/k/mnRqjao9yu2hsnKmOr+Z3JdYDNOCt1L74GEYqxp1vX+dDI0m6fyN7YPJZUC7F0F7nb5IsJSIhGjyqD+/jc6HXLyfGZyu5grm9gF1iBGNTpqwgnJMHg2ClOHrmB3FwH/zj4kXsh4Af/N3oRnZaU2O8mMDdQXiqgh0cuJXxlpJtA3vfKI8j36WkEjo7GkagTsEYvx+/RbahGXwokf4IcotlgfgoM2AkfHIXSOoKx5HK7OqgsQM3CPYGmLe/koVlRncMMY1jO0BsYQYDiLFTTZxHAJN9Y6/B7HJWwfQ6gIh4YvP+0fQz1nmTuOxk737hHsfdx/njQUWRiWEQpgOWGowBICWkuvniiux83w4ke04kbx81gnoE6AS0DNM1jtxo+J7iDsjfiJJeentPtp/IxmZAFbS2tOoj98AU1VGby4hdAeesBWf7OlPoOjY+gh+KPoqy7JQMsgVeuodtDsCSz0OCYZTjI6LU7VOgKjeNk47un0OEbwygxeVVsScL8mg9edhdP9xmG4A+777a+3DINzv6221FPqIbkPekozeHet4CnlEjN4L5GFDIazaD7E0XhKpr2xA/Ppdy3hX0ez9fCgEjegigLsxzZUYy8COIIgTtCD6hRR76Yn2L3YiPuxCcPYbHlsLUqfhUfA4edQI2ChgJ8/yx+yF+buoq/n+MvtDNFynOjEL/ErO1OqCAhPCvcoPlI1hkcYMvj4RVwEzs9Im+30eKaLoL3vPso4B427S/yOTQ9CpN/y03eQO4q7bxrHBGXSpdZAieMx5yg+lcHnAv6KEn+Fo3tTdwZfCAhVk9TyDYEMnqL5zPTYSTeuXZQk9eSWBjI1TO+zRsvYhShqY5c5O9nEzSpi1MT4CWkDG6a8LqZxn42ipXpZBl/1T5SfPoel1f6JBbh8DmULcNcwShfgTmvNoom0WO68nQg0sX4JIaXSU9PgVpLRoJg4KWPnYh/Fqonyt5mgtiCCVgvgejguUwiLmYVvAjROXOZ/iMkSCPgEKyonIb+eqtdVloeBMvc3RvGtR9E0s2YXk02/sXD8Fr+j0UnU39P/v+LvltOK6UGg4h8oo3uPin/S+C/8B/+D5/9QSwMEFAAACAgAAABBAJ0ILGbhAAAAQQEAACsAAABkZXYvY3BnZW4vdGxzL1JlbG9hZGluZ0VuZ2luZXMkRXhwaXJ5LmNsYXNzfU+7TgMxEJwN4ZwcCYSClgoQNLjkA9DxKkAiEr1xVpYjy3c6+6Lk1yj4AD4KsRcQBQXbzI52Z3b24/PtHcAVDhUGhNMFr7RtHEedQ9LPHGqz8NFV0fnI6aRaN77dKAwJs6VZGR1MdPrpdck2E0aO84sJHRN2zi8eCGW1ttxkX8ekMCacbTWJbdf6vNG3HLk1Yf7Df5dFOK+71vKND+J19DfGZW8j5x455bs6ZYV9wvH/0QmT+yjnroNJqafF9y8FQdKiL5KvdlEIV8KGgiOZlNIPsIfJFqc4ECzRq6aYFeMvUEsDBBQAAAgIAAAAQQCOaaeyihAAAFoiAAAkAAAAZGV2L2NwZ2VuL3Rscy9SZWxvYWRpbmdFbmdpbmVzLmNsYXNztVkJfBPnlf8/W3hsebhkQjAQEASCLR+ChISAcTiMEwy2oZhA7CSEsfTZFpY0imZk7JCQO6RJ2jR3IGmbHglpSFpIsGxgS9J2N+12u0f36t7d7XZ3u3f33m1z7HujkWzLMrC//hZ+nuP73vG9+73Rdz86ex7AGhqZhsy/Ii88mKahRIeGUoLvgDFgBO1ITAW3pJKGHTHjhDKzp0OFzHjYIlxeta26dTJQgxdelGvQdUzHDMKisBoIhhK9Kh60o1Zwl4qaRjgS722O90biiumUrI/EI/YNQrAQueo9XszCbA0+IVhBmOUARY14b3BH9wEVsgnFVdV7SnEZAWXM/HId81DJhw2ZsUTUiMQZwtc6htVhJ5l/g8i7QMdCXEHQbLPdiJuWQ2qbEFmsw48lBG/CSFnK3aRtGq4kzHZopexINLjVsPrajIQXS7FczncVs3LFcPZ5jyUQglU6qhFgVqy+nkgvU5uZB6ehlrDeTPYGjYQR6lPBfqOn3wiyFDEzHrRUKJWM2ENBy4oGt6geIxW1O6xoRo03GiHbTA55UYPZwiyoYyVWMTOV1fINrb8I4QahfI2O1SJgWUaCVFJ5cR3WaLhex1rR4jjLdAxZtooRSuOsud1sUDlVg471otMyPkOoX4U32RrY7pUTPaQpqcIqbkeMqFWKjewWfK56O5mybIuPouqjZsjxjHJsRpOGLTqacSNh+gRlsiF7Fdv9qqrWfHdpqJ68JC62VUcLtvGRbTPjIYQ5VdWT/UZD60RRneVytGOHhp06PoFd2eiJR8xgTySqgjsNu49QZPYQGqomk7x18pLLeAKFBmGyW8fN2EMoZ/lu5J12I6YIc6umRNjqxXZ06ujCrSyc4tjdG5HTXFbgINVdpbidY1ZU3q+GMgoPqaQd6Ymw1vm5j+NJwx2Euqn8KeMdQXsooSw+hWUdNJNhOYOhoxshDvgoe6WcgGOtRTaUjh6wususVLflqn5uVUtLAeWLG0V0HJD4LkkkVU9kUPJNVEcMnJ88thrMt/pEhY5fKgX7yawJsvKDF41I6rDAhDxJZYQJwYL0pnRbPmUjBnQclFOWGym7z+QAiyhLSA9JmriLsLYAzUtZyWSTu3Xcg8OsA0slBxQfccEFjiMauk/H/eI2GussZRlRLx7EQxoe1vEIjhAqJjqPOBYnjRlhFVW2aulpHoxw+I2l6IleVt2l4ZNZGrzTsqN5MKQSEqQaHmdzTOUq2+UlB1uKTxEWh4x43LT9oni/3af8MTMVt1XYz3UnqWxW4WN4UlT4GULgwirc3Zc0DxrdUdUg1eFpFifKUqi4StbHOWjqy/AsntPwvI4X8GI2pJ0E0sopJspR5dm1Y8fuXPEYt9UgbntMx0t4mS1smzcnEirZZFhqzPfGQxfwPS/24XM6Pi8ZZ9qAEU0pcY4v6PgivsRmjVitkX6mtqjqAnat7hLLvqrjNRxnKkkW7eDFUPYIyld0vIETnA2yFXKKbLBHw1sskbORKxM3iQaNaIf7Ps7UXyPMHyOyi+3GiT+378UpvK3hHR2nReiKMcgcCJdbzmptyrKMXiUqTusYwSh7raOhHT0XT+g59W7HWR3n8EuMHLGaYwl7yEk4XbJzXse7eI/VrO5MsVbypM9S7Srj8vZNHd/CLzOqmeJ8cFlr1sd3MhubmSkj1uDj9ul9Hd/GdzhCYka/ajLjnC0lzfKTZRtxiZ3rLyngC8ryXfyahu/p+HUxWkWBI7CQCXmLxkW839TxW/i+E+ts3ZBTHpqaClD2gfC+ht8lzJsY1jsSKr7DtdqD+H0dP8AfsKMfZIOrbHG8vWAuGMekqc9IdrCGVTyksiWuAIfCpa4Uf8QBKxv1EbPejiXCkaS0G3+i408l00v525k0OezsIR+K8EPRvyP9X+j4kZQ6Lys+aTvFrhQ/5mCOm3FVir/mxktSfiga4aCol+wskfcTHX+Lv2O6Tm+yS0KJbbb4QrHUlQmmf9Dxj07fkM0uXvwzfqrhX3T8K/6N7TWRwlbTyaReIzwgddWS5H1Nfss4pV9ksgoz4tL+H/hPDf+l47/xP66qxrb5OGwqbqHN5LjmwNlucdeZws/xgYYPdXwkYeKbDMIu1GdY7VxTGZagE1GRKNIpshObo1wj1UgenaZRCYvoqHK7UgmWd+WFNFm4yjVSqU5lUkOnOW0Hp0wql9R/gls/mq7TDJrJgZmQwLy+QABfUucnbGbr5BM2xZnqT3N0uozmii+MdT6SeVz0XCaU7eAt165c2zQG1+CleVSp0XymSQt4Vpgo9U5pindNmQkuTDqfPyeAAV7froYcrldwE0SLCPVVU8MV6oLIz+1DXpM9TnJLtL1Upyulyy5Jqpg5oLy0HOc14mFg6cXPzcBUpVM1BTJh227am3rYw2RUGu+YWzLqq6U6jep1CtLKCW69xbFCmW22ZFKqZO3xA6i7zEmtGO9zYNI1Oq2ma2XiSiW5NjLCRkb4xcYgWkPXa7RWp3Uy8MyexJ1PzBI2J8xQX2ZQ5maN1uvUSDzolEesnaluThN9EvTU5aWNtEmjzTo10ZZsnXVMEzPiXAFjfGhOB9lH9xAcz5L7oobdYyZjbZuVEe+QJpD16XcVMjiBwBhEg0ZswwWTQDKxIJOEj4fiH3qpmcrLaRtt16hVpzZqJyy8EF1ODRFrl+qVBJgU2fxVk88xxoRLq1DfqdMniGelmal40sV1aF4cfY9G3JYtmgTTwSYIG8mwQ8aHabRHp710CydD1tgeaSEILfmJKP+LxKTOPh9gWfNgIsLOoFEXYfklwXqpg27j1EW3F+5gxlfNKI9MLKJo6A6d9pPBs22efnZNRWJKjU21m3Fbrs8ahQoZeVtbrjnzoUTiqoZ6dOolGSC5IeeYbHIKaS5UJMomJ5mWqSraYDCubCfmOjpaMxRkXqEDOvXL1x4tkYkYYRzTKU5mjnHG98Yxri/EeGo28gHhvNBN6mSR5JOkyn7akLGhKfuhZvaENNWhpMzV0IBOB2mQfSs7PHL3O6lEcM7tkD0H4y6dDgmGdyzRyvI9Oh0WUaeFoqalNLqPcN1Fs5T0LcH8/MSHaW3p2N3c3sxhNT3be7qOX9YR6Y0bdkoOeu3EfmP9BTtT18FuaODS32SGlXy5Yp7tqVi3Su4WTTEzDr1QP5Ny31dUXZRD4Ab2clZGzsHkW6BywkVatD4zFQ1vVrtUdyoStQt9VusaK/v/R0EEdXm+UQvgisjeDjOVDCmZiNlD8uO7XnA4s7cri+cWUQhLMWuzabJ5k0aiTfHsH7ZmltCzXnqOntfoBe5TiafNZWPMIvEBs1+5PDOjQ86eL453aRcwQ3Qrpzoe0pe1mmZ/qlDHOBXi7qGEKgB+62RFVU8m0WREox3cWXLXcIxw495Nu9pb2m9a5ycOLX+/tHr+iG35x7UPtf5uFZJvqM40n5ni/RHLn4qnLPEVxi0lnqI9VEbeUvocYYmTTuvG0ahzPlqocN3AqnqyB+1SeoVQ5/Dk/tRv+J3RV4Un8uWZMRL2yxQaFR5fJDQ6sVTvfDNJrpMvVI3j+hRWTzISsmrl40BjtkmpzXb1jcRW/LKXXqXXNDqu0+v0lWz3M15BrUasO2wwKaMna8Py2Pi37/3/W/TSNzMsL4x7IS+YhStmavSmJOy3dHoMV5TS1whrcm7BJk8qsXbc9Mcc9fq5aXE8YZyp/GaPn9gPuI1oibOqnRLo/DSQqZ4avcPxekla02jYbQymBmW6GWCsgnz4JboXZZhP96OSnx+Q30LwFHzy/d95rkaA1x+UZ3qI3w8wnKyvZHy534PDzn2eu74+gyc9H99lxp6OCqbwML+t4OaU+F4emAMaRfEIyk7xK9EjfPUyMlDD91q+T8cMF2kNI8lORWAEMwO+OcOYG6hJY/4wFo0hS+cG1PP1KvkBgN9X8jlW81uREKGNXL7lt55vBs5haWfNCJYNYwU/13SOoG4Y9YHTzt+KNK4OjOJaflykhrFOlnwbzmBTEdpqv41S35zjmFebxk3FX8f2UbSdQQfhDPYS2ut8G9K45SjmODi3OTjfwL5j8JwK1BXXpbFfAPaH0wgPo49ZN3YGfLel0R/wmXI9jb5R3HkaqREMDuNQII17R/HA3uOYvc5zDo91+p6o9Izg0++eYg0ewUm8g0dZNpH9Rszm61roWIfL0YClbIN6HurX4Qb+vwFN2IhObILNFf8ImvEkY7yOrUxjO1NpwTC28Ulb6QhTmYeSD+R3hVm7NWz/APP5isMaHp3uegDzlHnfNc1q1rfYc6Gc3vcUiycPfPOImG/jmTSOnszZqMSB3cEUYoi7FKr5TYw7W7RW4yjtPexL47P5aB1YKvOMi/YtZixoNwu/91GRMdk6JXZ79mWUijlPiiEzNhTNttbww6E0XjnG2+w/X2ZXSuP141zO5fXkKIb51UFkh7uS9bWFNZy5v+nev+pq/CqOGGAvFuIW3ulip72V9X4bw9zBULezjvdhJ/a7Gp12uecDLNLQ+DFKQRr7J19OlbMAb+CEK9B59s5ivsf4KGeOYgafY67z5DklK8ewqCaz9PVjqHgb3xChas7iV4A0fjVQwzGRRcz5jV8eHbhZ3ln+NH7jLH4bYMf9nVH8Hu972sSV1qIP/TlXygimOHx6sAy9bOAIQ0TZCWIMl2DIOL/d6QhWjhLfkrkLN7N3SNzfjz2uLKtYFjFZpe8PR/HHHo6UzmI5x1n8GduRoybftjajv4bjbqg+nglVmpV1qj8/irm+v3TC6q8cD3G0oHlYhOJGx6oL0/ibcdDiCytY+r8fxT+dwb9LcJ7BzwhHsYAfPiZ2se3rPA5mpSdNxcc//pFkBcHixMCRfNs57OusOU3aCHnPkF6MvXU+012bVZOmilG6fJQWju1W0OLMNofvGMqGM7SkCHvdLLPOU+nhNHC14DuuSBVpWnYMi7PmdBZWpKmGXfEsrcqYttIj2YkNfOiUE4CitW2Qb66DWI4hDvS7ONAPsVXu5pV78ASn4zdwL97FffgOG+X7eAA/wIP4CR7CT/EwV5mHyINHyIsjNBOPOpasRMni4o30Ia5ix/z5z+D/EC9oYMPW0Cd5W2L8TQ4/LnAZE+FqNpgYbm4gTVfvzQkjZ0/TdW/lpfTH2ZxPTKDUn6sIP+Y9ydypwGlqOMYEnXiemTOmkz49w9Qg5mwdpQ1t56i5s+Ys3QSM0Nb22roz1FLElvXK044i1J6jjs7AWbqZCwZ1jtCtvLyPrXEcc9pY0TW1jnLDjnLF/5djP0LU7Wq2nr0aXP4W4GkugM/w7nOcop7nGvQCJ8wXGfYlhJhbGMfYa192tLcE0+bjI9RyqtRom0bNH2M+ijjMJXeSRt1SY3lkdCW+kuX1ODWQdVezsC5NKj8eXuE3HvVchAAnBkkNHNoUySClKXoyT8mvMtHXsIQepydcI13nptYKcfQVZyhRhGzUvJlzpQzDE44g01A0e2O21H+KqfNY6NLyM5gAlgr/NN2Zf+KTLtaneZXHQvfkeVipfKxhfjs0FfRQPvRZlu5wznFWu9DiKvXvwyu3NN09FiQZtbzLbcR7jnTceczgNvtJB+Az9FTGHamTnuanldDoGX476lxfcq6fda6fd65foC+hmN6gE/wn71+lk07TUUSd3PydKimjt+k0pVH5v1BLAQIUAwoAAAgAAAAAQQAAAAAAAAAAAAAAAAAJAAAAAAAAAAAAEADtQQAAAABNRVRBLUlORi9QSwECFAMUAAAICAAAAEEAB7jy50MAAABBAAAAFAAAAAAAAAAAAAAApIEnAAAATUVUQS1JTkYvTUFOSUZFU1QuTUZQSwECFAMKAAAIAAAAAEEAAAAAAAAAAAAAAAAABAAAAAAAAAAAABAA7UGcAAAAZGV2L1BLAQIUAwoAAAgAAAAAQQAAAAAAAAAAAAAAAAAKAAAAAAAAAAAAEADtQb4AAABkZXYvY3BnZW4vUEsBAhQDCgAACAAAAABBAAAAAAAAAAAAAAAAAA4AAAAAAAAAAAAQAO1B5gAAAGRldi9jcGdlbi90bHMvUEsBAhQDCgAACAAAAABBAAAAAAAAAAAAAAAAABEAAAAAAAAAAAAQAO1BEgEAAGRldi9jcGdlbi9jb21tb24vUEsBAhQDFAAACAgAAABBAM1XAjAXAgAAcAMAAB0AAAAAAAAAAAAAAKSBQQEAAGRldi9jcGdlbi9jb21tb24vQ2xpZW50LmNsYXNzUEsBAhQDFAAACAgAAABBAN3o4jCWCgAAkhYAAB8AAAAAAAAAAAAAAKSBkwMAAGRldi9jcGdlbi90bHMvQ3JlZGVudGlhbHMuY2xhc3NQSwECFAMUAAAICAAAAEEAQUloigQKAAA5FAAAGQAAAAAAAAAAAAAApIFmDgAAZGV2L2NwZ2VuL3Rscy9Ib3N0cy5jbGFzc1BLAQIUAxQAAAgIAAAAQQCCHg9UHRAAAHYhAAAdAAAAAAAAAAAAAACkgaEYAABkZXYvY3BnZW4vdGxzL0tleVN0b3Jlcy5jbGFzc1BLAQIUAxQAAAgIAAAAQQBRlVvbSgkAAA4SAAAXAAAAAAAAAAAAAACkgfkoAABkZXYvY3BnZW4vdGxzL1BlbS5jbGFzc1BLAQIUAxQAAAgIAAAAQQCdCCxm4QAAAEEBAAArAAAAAAAAAAAAAACkgXgyAABkZXYvY3BnZW4vdGxzL1JlbG9hZGluZ0VuZ2luZXMkRXhwaXJ5LmNsYXNzUEsBAhQDFAAACAgAAABBAI5pp7KKEAAAWiIAACQAAAAAAAAAAAAAAKSBojMAAGRldi9jcGdlbi90bHMvUmVsb2FkaW5nRW5naW5lcy5jbGFzc1BLBQYAAAAADQANAHgDAABuRAAAAAA=
+  cpgen.jar: jars/a94fedb77a3e0663.jar
 ---
 # Source: cpgen/kafka/configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-kafka-config
+  name: shop-kafka-config
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -1165,15 +1150,15 @@ metadata:
 data:
   server.properties: |
     process.roles=broker
-    controller.quorum.voters=9990@spot-kraft-0.spot-kraft-headless.released.svc.cluster.local:9090,9991@spot-kraft-1.spot-kraft-headless.released.svc.cluster.local:9090,9992@spot-kraft-2.spot-kraft-headless.released.svc.cluster.local:9090
+    controller.quorum.voters=9990@shop-kraft-0.shop-kraft-headless.released.svc.cluster.local:9090
     controller.listener.names=QUORUM
     listener.name.quorum.ssl.keystore.type=PEM
     listener.name.quorum.ssl.truststore.type=PEM
     listener.name.quorum.ssl.engine.factory.class=dev.cpgen.tls.ReloadingEngines
     listener.name.quorum.ssl.client.auth=required
-    listener.name.quorum.ssl.principal.mapping.rules=RULE:^CN=spot-node$/cpgen-node/,DEFAULT
-    listeners=REPLICATION://:9091,INTERNAL://:9092,EXTERNAL://:9094
-    listener.security.protocol.map=REPLICATION:SSL,INTERNAL:SASL_SSL,EXTERNAL:SASL_SSL,QUORUM:SSL
+    listener.name.quorum.ssl.principal.mapping.rules=RULE:^CN=shop-node$/cpgen-node/,DEFAULT
+    listeners=REPLICATION://:9091,INTERNAL://:9092
+    listener.security.protocol.map=REPLICATION:SSL,INTERNAL:SASL_SSL,QUORUM:SSL
     inter.broker.listener.name=REPLICATION
     log.dirs=/var/lib/kafka/disk0/logs
     auto.create.topics.enable=false
@@ -1181,19 +1166,13 @@ data:
     listener.name.replication.ssl.truststore.type=PEM
     listener.name.replication.ssl.engine.factory.class=dev.cpgen.tls.ReloadingEngines
     listener.name.replication.ssl.client.auth=required
-    listener.name.replication.ssl.principal.mapping.rules=RULE:^CN=spot-node$/cpgen-node/,DEFAULT
+    listener.name.replication.ssl.principal.mapping.rules=RULE:^CN=shop-node$/cpgen-node/,DEFAULT
     listener.name.internal.ssl.keystore.type=PEM
     listener.name.internal.ssl.truststore.type=PEM
     listener.name.internal.ssl.engine.factory.class=dev.cpgen.tls.ReloadingEngines
     listener.name.internal.ssl.client.auth=none
     listener.name.internal.sasl.enabled.mechanisms=SCRAM-SHA-512
     listener.name.internal.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
-    listener.name.external.ssl.keystore.type=PEM
-    listener.name.external.ssl.truststore.type=PEM
-    listener.name.external.ssl.engine.factory.class=dev.cpgen.tls.ReloadingEngines
-    listener.name.external.ssl.client.auth=none
-    listener.name.external.sasl.enabled.mechanisms=SCRAM-SHA-512
-    listener.name.external.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
     connections.max.reauth.ms=600000
     default.replication.factor=3
     min.insync.replicas=2
@@ -1207,7 +1186,7 @@ data:
     super.users=User:cpgen-node
   pod.properties: |
     node.id={id}
-    advertised.listeners=REPLICATION://{pod}.spot-kafka-headless.released.svc.cluster.local:9091,INTERNAL://{pod}.spot-kafka-headless.released.svc.cluster.local:9092,EXTERNAL://:9094
+    advertised.listeners=REPLICATION://{pod}.shop-kafka-headless.released.svc.cluster.local:9091,INTERNAL://{pod}.shop-kafka-headless.released.svc.cluster.local:9092
     broker.rack={zone}
   log4j2.properties: |
     name=cpgen-reloaded
@@ -1218,18 +1197,6 @@ data:
     appender.stdout.layout.pattern=[%d] %p %m (%c)%n
     rootLogger.level=INFO
     rootLogger.appenderRef.stdout.ref=STDOUT
-  pod-0.properties: |
-    node.id={id}
-    advertised.listeners=REPLICATION://{pod}.spot-kafka-headless.released.svc.cluster.local:9091,INTERNAL://{pod}.spot-kafka-headless.released.svc.cluster.local:9092,EXTERNAL://203.0.113.10:9094
-    broker.rack={zone}
-  pod-1.properties: |
-    node.id={id}
-    advertised.listeners=REPLICATION://{pod}.spot-kafka-headless.released.svc.cluster.local:9091,INTERNAL://{pod}.spot-kafka-headless.released.svc.cluster.local:9092,EXTERNAL://203.0.113.11:9094
-    broker.rack={zone}
-  pod-2.properties: |
-    node.id={id}
-    advertised.listeners=REPLICATION://{pod}.spot-kafka-headless.released.svc.cluster.local:9091,INTERNAL://{pod}.spot-kafka-headless.released.svc.cluster.local:9092,EXTERNAL://203.0.113.12:9094
-    broker.rack={zone}
   start.sh: |
     #!/usr/bin/env bash
     # Starts one broker. SIGTERM must end the script while it is still the container's first process.
@@ -1369,18 +1336,18 @@ data:
         </mbean>
       </allow>
     </restrict>
-  checksum: bbd8d0a89d1628f2af5fcbd1c93d2546
+  checksum: "869fcfd6e1b190bcf8f8b590f3561933"
 ---
 # Source: cpgen/kafka/configmap-live.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-kafka-live
+  name: shop-kafka-live
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -1397,19 +1364,15 @@ data:
     ssl.endpoint.identification.algorithm=
     ssl.keystore.type=PEM
     ssl.truststore.type=PEM
-    ssl.keystore.certificate.chain=${dir:/etc/cpgen/secrets/spot-node-tls/tls.crt:listener.name.replication.ssl.keystore.certificate.chain}
-    ssl.keystore.key=${dir:/etc/cpgen/secrets/spot-node-tls/tls.key:listener.name.replication.ssl.keystore.key}
-    ssl.truststore.location=/etc/cpgen/secrets/spot-node-tls/ca.crt/listener.name.replication.ssl.truststore.location
+    ssl.keystore.certificate.chain=${dir:/etc/cpgen/secrets/shop-node-tls/tls.crt:listener.name.replication.ssl.keystore.certificate.chain}
+    ssl.keystore.key=${dir:/etc/cpgen/secrets/shop-node-tls/tls.key:listener.name.replication.ssl.keystore.key}
+    ssl.truststore.location=/etc/cpgen/secrets/shop-node-tls/ca.crt/listener.name.replication.ssl.truststore.location
   controllers: |
-    spot-kraft-0.spot-kraft-headless.released.svc.cluster.local:9090
-    spot-kraft-1.spot-kraft-headless.released.svc.cluster.local:9090
-    spot-kraft-2.spot-kraft-headless.released.svc.cluster.local:9090
+    shop-kraft-0.shop-kraft-headless.released.svc.cluster.local:9090
   brokers: |
-    spot-kafka-0.spot-kafka-headless.released.svc.cluster.local:9091
-    spot-kafka-1.spot-kafka-headless.released.svc.cluster.local:9091
-    spot-kafka-2.spot-kafka-headless.released.svc.cluster.local:9091
-  hook-seconds: |
-    40
+    shop-kafka-0.shop-kafka-headless.released.svc.cluster.local:9091
+    shop-kafka-1.shop-kafka-headless.released.svc.cluster.local:9091
+    shop-kafka-2.shop-kafka-headless.released.svc.cluster.local:9091
   ready.sh: |
     #!/usr/bin/env bash
     # Ready: this broker runs and no broker that can be reached has under-replicated partitions. If another broker is dead or
@@ -1757,18 +1720,18 @@ data:
       while ((SECONDS < 5)) && [[ ! -e /tmp/stop && ! -e /tmp/turn ]]; do sleep 1; done
     }
 binaryData:
-  traffic.jar: UEsDBAoAAAgAAAAAQQAAAAAAAAAAAAAAAAAJAAAATUVUQS1JTkYvUEsDBBQAAAgIAAAAQQD9UzjMQQAAAEEAAAAUAAAATUVUQS1JTkYvTUFOSUZFU1QuTUbzTczLTEstLtENSy0qzszPs1Iw1DPg5QooSs1NzMzTdc5JLC62UkhJLdNLLkhPzdMrKUpMS8tM1nMEckp4uXi5AFBLAwQKAAAIAAAAAEEAAAAAAAAAAAAAAAAABAAAAGRldi9QSwMECgAACAAAAABBAAAAAAAAAAAAAAAAAAoAAABkZXYvY3BnZW4vUEsDBAoAAAgAAAAAQQAAAAAAAAAAAAAAAAASAAAAZGV2L2NwZ2VuL3RyYWZmaWMvUEsDBBQAAAgIAAAAQQBfY0jxpAQAACQJAAAdAAAAZGV2L2NwZ2VuL3RyYWZmaWMvQWdlbnQuY2xhc3O1VUlTG0cU/ppFA8MQMIsdbAMyxgZBbDmrY2Q7YbUBIQjDEuwkppFaYmAWZaaFIft6zTn/IKcczAEoXJUfkMq/yTUV5/VI7ISkUhWpZqb77e/1917/+ufuLwBu43sdZSjXUGGgEhGG+hW+xuM2d3PxyaUVkZYMkbuWa8n7DOXdsTkNVUeEZpZ9wTMNZEs3UAODpPyCy3C+O5Y8kJouuC5fskWiCi8x1KbzOeHekD7PZq20Dg31yvs5hlj3aUqHaKb0LTeXiM0prUYDTWhmqA6EHOLC8chvRfejIvOCgZdVQpWB5L6sxkVc0nDZQCvaGFpDiwVp2fG056YLvi9cGZ+xHDFLqTJo5vDgZGrIZGhPnima0BBluJARa/EwqXgpqXg/bWQlir9Kndx3GriG6yogW4i8inRMlbOboeWkusmdvC18HT3o1fCKgRu4yXD9oBAOd3lOOCqWif3lCE9Lz9+g6ueEnLK5zHq+MzEguGsKf034DNHSsawfMXAgkWgAwy0Dr+I1qitZ6Q+SnptjuLp3nmElsgU3LS3PjSumWcjnbYt0dXThDXWSbzIMdJ/t5x+NqVPswm0Db6tTjARhQTT0MTQeVGF4PS3ySrcad3FPw30D7+DdIwA1NwIpHIKl8Cn/5qJfy4tPEZAkwUlwhwIfwKCGIQPDGDmqHeKNALHG7YKYzNIZHIZosUUSsZMIbaC2emhgFGMED4evikECD5fzllymFWHSlcExY3vYPknSkcSEhpSBSUztFeBoDhRiXu1s6oHm06zOqRaYNmAq/Nek+lOTJYzrVLpZA3OYZ6hyuespbIfNPqZgu2DgER4TGKRnCuqATFCELuVVO9U/aw4/2e8VNkq0vezmVMHKFfhJftDLkMm6pOWKVMFZEv6MauwwZuFwi2KuNSVPr07wfIlj2NxZyvBOGiadtxh00yv4aTFiKZ4eNtdNlSMd1oDnyYD6Jj8h5LKXCeoisHSsYFWDbcABGe84KIflrnmrIp4MrZMGz+71TI1zePfb4RqWlIoOHnI3Y4ugM+l5q4X8KcPp7xRnNvLivzGLLs/WjZ3kDnLbNi0pEvWIUFU+1tEOX03pSD3miVBQhDUDmXC3rmMDn2j4VKH2M4bOE/aK+RWBvD9qfvz/C1USf3x24x1PugpfMPTN90+nRlMP+qKL4YCNEjZlIViMul7UpnEj/GggRBB9usxlNE2Dh9oySmOvL8oIg6OuK/xBmweBCDR8zXDtX6Wq4VuGtrNFaaQVhWnUttOsAM3di/gAH9L3I9qV4Qkq6E2XMlEWidJKX6b6qWcb7FmowOkdCYm1qMYSpkqi90JVoOU5tIVdYqGhdpvar7diCw29Wzh/oN5AosA51NGqCY10ZzZBVxApmfqB+MpB3yZamnBlC1efo2thB7FdxIFtvD7es4W39pk/vfh9fBOJnh307+IBsIXxZ6F+jP53KCjlswNVKjioiVSLS7Rqo+zaSeIK3XcdJNeJdBhb2R9o0dD1gsKjgDXcqdcVWkuxdaA8vF71Tby3g5ktvP/zsbJcJgkRVjOLXGm/TI+HPD1qFUDS85SkP8eXyhatvsI3+A4tfwFQSwMEFAAACAgAAABBAE3+45MoDgAA/xwAAB8AAABkZXYvY3BnZW4vdHJhZmZpYy9TYW1wbGVyLmNsYXNztVkJeFTXdf6PZnmj0UOIkS1LmB1BNDMSwhgwloCANizQgpGQjLzAk/RGGjTzZph5I8Cx49jO6jjOUrcObZK2SWMl3XAcEBI4sZ22SZumS7q7TRs33de06eYk2Op/34zESBoBzfeVD2bucu65Z/nPcoevv3X5ywDukg/7UQSXBrcOD7yCspPGuFEfM6yR+u7Bk+aQLfDujlpRe6/AVRPs88OHYg1+HSXQBZXD5nj9UHLEtOrtlBGJRIfqexKZ1JBJaiMWEwRqgh0Oy4wdjdV3RNN2YzFKsVxDmY4VCAiqCrAw4smYmRJoaYdZmnIt5KLhFsGKa4v3GOnRTiPpRzlc6obbdFSiiixOR63hxGmyWJ7HgpSOHLfrWKWovHbCNmLpEqzBWg3rdKzHBsGyeQcERYkI75yn0Syjah2bFKNlppGKRc1Ur8NP7bxNRw2CvCJtpsaVUmuc42fq44ZljJhx07LrO5tMw+px9h1uYR21qBN4hmKJoTHB+rwbIxlryI4mrPqOhDXSk0km1XWNJajHVg136NiGOwVrb0AvKB4x7f1pteY49qC6doeOncQE/DEjbWedIJCDfm7draPBwcdwKpG8NxM17f6sXUuwG3s07NXxduwTlM53k8AXtc2UYSd4ZcU8y7Xn1il6E5o1tOhoRRsRs5iEXhw10l3mGduRdUCduEdHOw4K3JazfMss7zzoEiMdgtsXWTu722XEzWKiuUtHNw7ziqRh8z6LEuRx6rFTUWuk0Y9DOKJCpEdwa83i/WBfCY6iT0O/jvtwTLDqej6mhU9lzNRZJQKB2V6zGBHXZGxcvHmvOtx6JtmYb88e06Yp71fOeGAedLnhw0O0VFd3V6sPJwgrM5VKpJROgzqGMEy3EQ2HzLOH6VwzZZ8VbC6kZCG7RDCiYVRHFCfnZY8sAWFvnsowEhaYLeeg4ICG2LxjLYnMYMz0PvYGnD8Kekkdp0CbuVOmQVEbajqWSjoFTJVnx2CLH2OwdWQwrnCZblN5jQh317QEBxQUzug4i4e5YJ9Ncn3tkhdV95KAkfoIHtXwTh2PqVOrr0tNq/e2d7YeURo9ruMJPEnbxIxBU9nm0I+sUyGXjOE9Ot6L9xHT40YsY3ZHlPVb8mmzZm4M0MQf0PEUPkjxDKYGen79vCidyx5N0bbcsFFlyQ/peAYf5qm4mRqhcv0FvLvUypKMC4SwuuujOj6GH6PLqHzqLOG8MAkr6Gv4cUH5vMRc3arolWOf0/FxFeMqB0dN5qxn8ZM6fkrlD28W+cqXn9TxKeVIT3P30a5eRfQzOn5WEflI1KdMqYz7GR0/h88KSoYdIzrrTl5qUb6d0PE5fF6Vv2GCNVggjBavDLQE+3z4BfqrxxxKWMNpH35JACX5eR0vKMmLmZxS0cGMbapLXtTxRVyg8FYmPqjyybabSCHzY7lFaTyp45Kj8YH9Rw+0qmCeVsi5vCD+Z6N1MZsABC/p+BK+LLgtboyZzQlryGBtsEc5StuGZRPeu27KCgWxXIpXdLyKryhHpRKn7VFVRhYTtgRbfPhV5bpExrID7Gm+qqQa9uPX8Rsavq7jN/GN2erkHOw0FC9X3DjDUzUtZBCAC19VePsdHb+Lb3IzmbEXCL8kspeA7u/r+APFSieAulMtZsTIxGxVKv5Ixx/jT7Ib+2ddK2j+P/uxUNX703kptcvBiB+v4TMa/rxQaTrY2XpmyEyqGNTwbcHGAhRHaNdo3Mwj/Eu6fKE8TZlobFhd9rrqwnz4a5XpAj78LfuIDQpff6/jH/CPLIDERspOK6AsUVEHVH36Zx3/ouqTlrFOZRIK/BF8V8e/4d9V9jStEceJNcF25ej/0PGf+C/l1KilnNrertYj+B8db+D7jKF0ZjCdK0sVanfxrcX4Ia5qeFPHW5hhLnQIrGiifmjUSKVNm3SGNWykhpuzc4Lbc7S37fguwcqORcQ5oka/iBRp4tLFLZ7ZLGWR4OiRjlZrKDGsQthrOiPBviWjpRDvglHzumi6+KSYXJnVTYsWXFXTvJg05y7nRIk6wZa+7qYq/+xJn5TStWGflNHum7Ztpb0loEu5sDvXUmYyZqi3QEs+TyV5D7sC6jsP0fPWC6jlkwpeFfJJpXPVfiX0Sl1ul1VM0HZituGY3wnO5Sm3rGGhk7Us64ULXH55k/W6bJCNfDMMJeLMAmZ7ZP9gmoEwF6E3LGs3KGqySZfNqmUqYcK3jaiVZhFS6zW6BCVEDUdUnbtRGp4Neakt+BbL9uh+CcsWliWpz/Y6feqeO3TZpqLInY4+bCqK7WxvZYdgU80NHxsDwb4Ae+GXmMhkly53SwMbzpQ5wobfTDl9ruDIUna6fitTYLfdqSPEhBJ7ty57VC/gHTNVJ8DXh7xdl32yn0tDieRZ1evU5GvQnIjFzHmeuPaGVGo369Ki7OCnvbNPHvUKlDZdDig3eFNmPDFuKk3bdTkoh4iJjLVA13XXz9rBPvI5fKS1rf0+2mm2Ljp9g0+6+SAcMyJjxhbHdQ2q9dzTTDOzctZaPL6Hyaqzu6f3eH97V0t3f8/x7rbjPa1H2lv5FJF2Fzs4PruWdXR3HWglUcf+ptYOtcjsVdwTHbEMO5NiBNYu0H330g3n3kbBiflP3N1LZaTrESwFR16grthxk1fk96vqXFMBY+e/n2+IXuUOd7OTapd3RC0zWx97jUH12vWmc8/eZcz0Q2MULLfhn6t8aU1OzCZxR7i5HZbzmBEfHDaq2fxVb2UhXTqXzv16QNZZw7dF1T167sePLYqKdbwpkbBZtIxkp2mPJobTy70y4pdRiWpyUpcx4fNpw7U7otZ4Ysys73Ck4AkjYgzxAc22viSeP/tGvmC5Q9kL7mF9YwxUdyQSY5lkgY5jqYPOk+hH2sxeef2zwcW7zUYs1sMHXGMZvkmrJNibS1KXU6rRc6Uz8TJZ2HrmULR4pcDTiBwzfhmX05rwWfglodGqF4mQNUm2522bte3H//9tmyO///rFYaGdfPIOQZGwzD/KCJCeTNwnjxHy4jTNZRKizk+w5ZYndTFksEwGffJeZrcbpCchaNsty0w1x4x0Wv2g4c49eJ33lyZ8XG66KYto8iFmw+uTUt4sMbbycVDk/EawUjpwGCKdnBVJFyrlsNw7Nz/C/Z68eS8C6hc5jgPqVzbnewX/iRx19vs4rkTV3Lyft6zKm9/H+aYF8524C+rBBtbQY9wZ4CjD94TKxHtCl9i2TEG7iGWhKyg/dgm3XkTFteFKbq6+iI2h8EVsDtVeRChUO40tgovY/gUyELmfn5sd9uvh5tUluB0VWM3ZGqqygUpsxDZUYzcFgzwAL8WiCEW3sgX3cWVnaBK7QqELWKmuybv4ApZNgymoIzwNltBz+C4HBwSvwNeZI+si0eYrOHSs9gI6L+FemUavC9MYEDS4q9y5cyfUyDl4qMETeLDKEzg+CWMS5jkU34L4BPyh2irPJBJ3eyu9U0ifQ7jSW/rcJ7GMbE+/iHc8j5V1pJjCu9T+uy/j/eAlT7vRPzHzibppfEQW3blv7s5nGzwh8vmJKs80zqmFSJbrJ56H5p6A26U2flptjE3i05N4fmLmpYmZUmoWcgy9LxT4+cAvutdyYbv5FPdDa3O2L3Js30aAgJZ2EzY6QrgNYWwneHbT8ha24GnU47ME5Eu4Ay/TE9/BnVKO7VKBHbIOO2Ur7pId2CUPksvj0K9ivYamt7BTg0/DGo6vIqThUJvrKla6vo+KH6DoKnSuz5CZV0Mph3O0Gp5Vv9hzLcK/M2RZiMI9RyEzBHRRlgQga3mIZ9x8uX+LyD2FVA6vzxEqGr8HQ7XhC/jlSXzhYNix4sXn4QmeD89atCJUO4UpRXIZV4DgJF4+H6oN/AoP3O0pdTYv49e4UemhtV+ewtdya78FVBICLyfOzxm2gm0kaEY/9nC8F3diH2f7HUNpyggVrlUU8lV8JSdkE7HtVtGgwByuIVKm8dsu9NdwvjFc6sx/z5Vz9Mj5uejxO6miDctxgKMv4kKO36MM0Vl+m8MMuz90oavuVbx2DsvqXsFrk/izCXiJ4PNd6sPhso5x963c91/kFAk4XDqIjk6udjEmux0lVoM+XU1VmlzKU1m/HaJXIJocp1hP4MmcKN8jC2X/j1zB6wy873RSpL9yorOrLof4dF0O8JEGd7jKzQhr8FR5vgbvxMy3GXJ/M4m/Owe/iqJ/UhsuFXH/ugIzU/jeJP77RfxgigHkrS2rnRQvj4u/bI8aectlWbksn5QV5XJrudzGAfcYeE+RsOqFOW9to3rAUeKkj+mon8C/j5nvGE06gBO4H6N4AHE8iDN4iOF7HB/ECccIlXC/iYCG14nAN7ExC8uyN9BMc34On88mK7rYq5IVzlLvivBlWc0EIOuUL9c0UMbaaakuog0qnOHbivCKhCupQ90E2qu808J2q2zfp7HnioSPqcBefUnubNCqNIeGZ6q0LFKUo6s0ldDCtZdlJ8CcNi13cedavGdz7TBugYm19NU2jBCco/RvFD04SfXGqGTcUa5EwXQbA++HaJ0XWQ2zaZgx5+EY+JjSbFoac6lsLuk+Mpt0I8rnFTn1sIZ+V8RTsteBQV7qOzCX+iINnjpmt5xBJqXpUwoNrzlrrUVZdZ3sXeW5pu09RZiYuTgx8/hClZME7ikmshQ9nKaiNj8z9OM4nsFpfBRnHJVD8FxV/4XHFLbVcWY2hQWddLRxiVxT5ldNRQ7r62gf4bcvV2RemAtUr7M+DJcMObINi8nvLexSIlyLiyUpsUn7sPP5iPP5TmfvXfK4vNuZv0fexzMrGdqPwCfv31fJfLhGPuAtlqfkaXkGVf8LUEsDBBQAAAgIAAAAQQDm9VMzQgIAAEYEAAAjAAAAZGV2L2NwZ2VuL3RyYWZmaWMvU291cmNlJFR5cGUuY2xhc3OFU11vElEQPZevhe1iEWuhtUhFtEAt24q1D5CGhtBKgpCUj4T4tNCFbEOXBhYS/5XSxDYaTZ/9Uca5F7REVNjkDnM458zMzuX7j8/fABzgQIKNIXSmj9TWZUc3VauvtdtGS630hv2WHq2+v9Q9YHAocMLF4MyVa6UqQ7j4X0maa9wKPEJTLbzNn3JkSYEikJOj2kmeI/cULMPHIEXrR8VavsKw+W6BtQw/HkjwKVjBQ/JqdXumzrASixfPtZGmdjWzo5ab53rLIm4AQQlrCtbxiKrdEfLm8ILKjrTuUC+3GfZjM+pcVxsM0jNAxeobZic9W4EbCP+QgscIM7gyhmlYhwyrsXllIV53wynTxCE3PG4o/OszBc+xxYcXbQwYIrH4ovGp0C+2I9c7o8mXi4apl4YXTb1f1ZpdQlJ/6SC+0NdTMTqmZg375GCPxeu0wUyrOx1q74/RMwvsDslQngDHBu9paZIkuQ05l/SB9aY3sCS8Ygj+y4tBKZim3hcLESNz8+wuvbwA3V9Hdo1fS4CiZxoVHn3r/FoRw0l4DFvEj1MWocg/8hjeT7h/C/8HyhgSdLrEb7Qcuirbv/k2gcp+lrjB6i3YPN/Gt08n54dhpweQEtsb19j4OEd+QacNOz6ZL35aRIVDNBVwfQVr2MewVxqOMaRKwzmmVzhf0Y0kdqbi06k4+YW0/k37NZ5cwS6SiEMkkkieOkUi3yB6Be9dY36hl+EF/4t4qSk3IZM2VeyKuIeXIqawL7iMnhReZ4M/AVBLAwQUAAAICAAAAEEAq7E8DE4HAAB7DwAAHgAAAGRldi9jcGdlbi90cmFmZmljL1NvdXJjZS5jbGFzc61X+X8bxRX/ji1ba2chZpKGOBQoiYltWbIJIZCQ2JAIOTGRj0iKUye91quxvdF6V9kdGdwDWnrQk7b04OpBT3qXpjWxk5LSu01b6K/9jb+DhrZvdtexbNk5+PQHrea9ffPO73sze+E/Z88DuAf/jKOOYXNRzPSY5Unh9EjPmJiwzJ68W/FM0YwYGuJo1BGHxtBy0pgxemzDmewZHj8pTMnQuM9yLNnHUN/ROdoEhmYd66DTC194lvAZeHZpV156ljO5V8ldr2M9WhhicrYsGG7NruVDW4EEgi1cxwalOl42pBSeo3hv07FJ8ZqI5VnjFSnWYTNa49ii4ya8newE1ivSsnuylk8e17kTDLd3nMiuDGZvZ3a5bGD0Fh234h0Uj22MC5viaVkpFcdWhg1LzP2eZ8yqN824DQ0abqfNGc9zPb8J7eiIo1NHQoV+82VDZmhIDx8dKmhIMuwqGRMlo9sR8iHXK92rctabE6cqwpeDggI3/aRjTIve0M6I8PLCTCY0dCstbsWRcdyxrH5hJTTcSen0QkUa7iJpoTQ0U+B3q6Lfw1DqqC3gFYq1yoYazolaVueoqt0eHfdiLwHKKBapvh2r1Om4hl7y+8CsFP6Ao+E+Bi0ghisUxX4C4aDwfWMyfJsm5ORE2bZMQ1quE+1SpjIKI/0Mx1cx8tY4NRBSZg7pGMCD5KNFqDWk6zFs6qiWHIj4JJ3FYBxDOoYxQm7XilDYU4Y/JB6WQcsdVztyOvIoUCs5AXvjou5qxzi1+6iOY3gnw43TRkmkXYfyccySU7TypeFIwvb2VWrdWcvScJzhuiCROaHUi6KGd1Gx+g3LFsURzy1WTBHh01cpeI/K9HsJVFeV6ZoscsLjqIZxwqd0y5apgaDRUHClYWugdtYjW0cqoiI0TNHLrGuqlyep+XJi2pXEtsnpnPDLFK+IJJ1gb8jKC6eofC0rX08xPPJ/Q8VbjLkOo2piSB0VNS4aCgODmRxHvUrFw1TuQWEQvN/PcNNEkPeUUZFTwpER0FMyzM8HadJEAp5YXeQRSkNYu6w7aTm+hg8zZMKZQ3N8RnjhyPFdsyRkKmSlpqPJY5O7whFebyIZDShCgEkd6BJLw2OE/EURDR9juCFtu74oEu4cipzcIHufoJ4wLzFSppJY9O6TBPoIUxo+TYnoF9Kc0vBZ4ucWZ9cT1C6kUXqubQtvsCKDADkdYKMcDWEmn9TxpSCTB/cfPZjR8BUChJzyXCltMmZNk/qnKK8VXzn6DB0qpm1RslIWwfs5OqOqHDRMU5RlasXurzNstcqpK8p9k2FLIWIVk6cqFGfvUjo0fIvhzmvPPuU5lzlyNJMv5CmwxbYeNWyF9O8xtF/lIUItUxgeGUjnNfyAIVHryAHPLQmvoDpxxcZ4fjh9OKPsN4/khtOZfH44R0RT3pp0DFnx6FRrWwH0fbXzpY/GfyztFkl6fdZyxFBlepzsGeO2UOeCTY3MO2oahmLOS8MsDRrlSLS7RmjfmidXYLQ5XPdbave6kOhWGogaCtKkHFGXgAOuK33SUKYETLlFf30j5puxgLNxnFNj9tcU6FJcljNDGYvCCydvv2HSOJ9leLp6zESCodJDhlO0hd+Wdd1SpXz5U3XZxjUO4bWvPNUq0pTfPJ1UNOXPM+y4huqH1w4NrzDsueZtyWCwq3nxO5oQxzzyoEC9kizTcUdCGv7A0He1AFY7B/1kdLHpvTQ8/kRnVK1nTN2U/kJWV7Yko7E4QF3ppW3D99VlNqZSG8ff6QZ5VUWL41W6Ql5elNotFMYddMzF6KBuwhZ8GzpR3yGqDt8l+vtV9AtE/7CKfp7oH1XRj6JFXcJp3aIu2cH/hojeFP3TpZbkfxzI/4R+j6nbHnF+Spw80Y30vy1xBvWJrjk0JZJzuC6RmsMNidbYHDYmWhvmceMcbv4FiTH8jJ63kAL1jJHqJlJ+Pd1+N2ArWrGNnm3Q8HO8SIrJQN2z5B4Fyt48h9vGzmDb4cQ5sDHedhrbeRdPNbyMnrF6viM/FuM782ewawG763CM7+N9/H5+YB4PLOAgQ7ZrAYcZnkE3LY4wvIKewUBRkvQkz+IowFP1pOuShhf++xof4yfm8e7lCnauruB9SkEsdMbIV2m5wE0u+CS3eIlPz8O9graz8IDT8GkxQyofWuHTBT7LP1DjU88KLfxDKjuPJiN/PlLtz6uhxEcDCf7xZfr54/xT/DP8czVZu2/JADn2eWBo0dsvKG+/mOJfjgrxVVWIp6sNnufP8q9d2eVvkBr+/BouvxhgT0HnQajraTtBpAMpdOIIfR956MKTSGKeOK/Td0wjfcBsxw52iD5ZTOxkj9PXyhPYxV7C3WyBvlP+hd3s39gDBci90N9EXxyb48i+gZ0XoQeL3RexcXERcu66iK5g8cAlTtQSpwmfvwxWv8Ic/ccI5e14iVbbqTXOEPVy8PxN8Pxt8Px98Pxj8Pwz/kqy6g7XTtSF+zfjb/gHXkPr/wBQSwMEFAAACAgAAABBABc9o3urBQAA0gsAAB4AAABkZXYvY3BnZW4vdHJhZmZpYy9XaW5kb3cuY2xhc3OdVvlTE1cc/zySsJIsEBQVPEDxIIeaWm21DdpCIhUboG2oVLDVR/KIC8luutmg9L7v+66972PasZ0pCHaG6c+d/kmdTr9vEyAhwTLNTPZd3+/ne33ed/fPf64tADiCH92ogUOBU4ULtQzeCT7FQ2mup0KDYxMiYTHUdmm6Zh1ncPj8pxWsY2iyhfKWlg4NmUL086wbChx18EBVUK+iAY0MLUkxFUpkU0IPWSYfH9cSoWFNTxoXGZQcz2TTIsewIVaBFZY4TSrWYwODK5E2EpMMO0vkxvN6wtIMPRQz9FQ8n82mNWHaWhtVbMJmwtdyESOvk/NsxINWbFGwVcU2bGdo/w8chrqUsLpzcs8O+ZQEblexAzvJnXHNzElYe3eXit1y15nmOcuNvehU4FPhR4ChYTmRBShliqfzYnCcYvad8sfKj8Nu7MN+BQekdqisDFEjP5YWDBt90VKtwnZ4PVXxoIobcYic4xTCNOXK56+WrR6ttzgNy3LdpOJmHCGtjDBThD/si62sfXi1nVWB/ZUaLhR+XdJoWEUXjlEyLgiepFoz7K9idqTU/wE+paU4xSqp4cFtuF1Bt4oeydZN1cVs2ghuSotRFSfQSyy200+MaynLTsRIp0XBdw9Ook/BKRV3IsbQXE2IcHKWKXiGYWsZTmE3FLcHqgrDgIpB3MVQb1elO7dYx87q1RkyCgJLqfTgHsQVDKm4F6cZNq9ii8GT4dlFbYZe35rQq/hekChG4MF9OKNgRMUozjJsv660zIphWiK5knurIT+g4hzOEw0so9s0OXHW6fOPRt10p8akxfNuJCEUjMtapBavgw1py1MZd/lGo2sxpamYADUQRy6fse9zVLIio0KHQWu66wx7q3CwCpPlHX1QhSnhPEnb0GlJKjcs5BVMqbiIS2U3v59bF8hIRiPiuHzRqD+q4CHK5mqdsb9HcBJtGO4biA4On4ufiAwOROPUbvqIRxFDz1lct2ybDnmjqFfFtZTOrbxJlT9S2Uq7VraZygZyPMywpypnyrrriJ846IwYSTLUGNN0MZDPjAlziNukc/BkUtYwKqXWUU5tH8nnuMUTk+SILafgRYaa0SiDm0Tii68AqgmFVyu7ruxDijzLyjS440beTIheTZrwFDJ0QDpKhOgxDItKzrP9wrpgJHONtXjLjbfxjoJ3VbyH9xk6lmPV9CljUoRiPDOW5KTBx3nCMsxpeXlKV3+VEqGoVDBwkutJ8nZ3zDAm89nSPBLXtPLMlikOTWfF/zssmLy+rr/yNMLT6bhmibAXHzIcXVNXr0J2SuhHkvAfy/tzyYtPV2AV6VO5U+Ul5cXn8v1VxW600YWsF1+tOF6EIqqofbouzAi9YXMip+BbYuuaSqTge4a264sS6wrCuIE6Tw017WnUogUP4xGaP0pXrAaP0XcIfc7Q+nF7/QSt6cuE5uvlt4Y90qeBfbbbHhX6u/AkaTxFs7NwQF7WfYGrYIHfoZy5iroZuAPBGXgD22bQHAjOo4VhBm2BwG9om0HHryTP8DQ922y0JjjJv0ay1EyWW+m5CxsRJPs78AyeLVrqJSlpaa+E8RYxO2jupn/HHPZ0ziF4jULFLA4PL9tosLVaUY8t2IOt6JANuIg5QZEwGo8XYQqwzTgqCM85i1vnQR+G8nAWkXncwXAN/cA87q6hxzCjx/0MvyzZ2kL5lVFtRzsOkPeHKGNHyeIxWu/Ec5gssVtDYzgwCx4j/ObLWBdcuIz64BwS86CueiUYXHAmXemDJRHOIv0H9s0iO4fcFbskywF2EqSPwgvgeVrVoeZvNCl4oY4svoSXi3bbaJTx1kq7Cz8t+V1r74bIx1fI94JsJ+Vb7jYu5UV6IX5eoXSYlF5dUuooKtkey3JXyN9C3r5m+/463qBxE83epL0PcBmf2LPP8AW+xNcShTS+wXf4Aa3/AlBLAwQUAAAICAAAAEEAjC9b3qwAAADWAAAAIwAAAGRldi9jcGdlbi90cmFmZmljL1dpbmRvd01CZWFuLmNsYXNzTY7NDoIwEISniBTxJ7yAd73Yo2eNMdHEeDDRcy2lgdRCEPDdPPgAPpSxxYt72Elmv83M+/N8AVhiQuERTBPZMlEqaVhd8TTNBLtkJikeh7XkhsIniHPecqa5Uex4zaWoCUIl6zPXjSTozeYbgsgaJ34rtbx31o4gsNZK/Yg9AXVEyY1lT0VTCbnNtD3Gf2kLFxQQ2Be48W14HwFcCYqw0wGiTodOLTmy28P4C1BLAQIUAwoAAAgAAAAAQQAAAAAAAAAAAAAAAAAJAAAAAAAAAAAAEADtQQAAAABNRVRBLUlORi9QSwECFAMUAAAICAAAAEEA/VM4zEEAAABBAAAAFAAAAAAAAAAAAAAApIEnAAAATUVUQS1JTkYvTUFOSUZFU1QuTUZQSwECFAMKAAAIAAAAAEEAAAAAAAAAAAAAAAAABAAAAAAAAAAAABAA7UGaAAAAZGV2L1BLAQIUAwoAAAgAAAAAQQAAAAAAAAAAAAAAAAAKAAAAAAAAAAAAEADtQbwAAABkZXYvY3BnZW4vUEsBAhQDCgAACAAAAABBAAAAAAAAAAAAAAAAABIAAAAAAAAAAAAQAO1B5AAAAGRldi9jcGdlbi90cmFmZmljL1BLAQIUAxQAAAgIAAAAQQBfY0jxpAQAACQJAAAdAAAAAAAAAAAAAACkgRQBAABkZXYvY3BnZW4vdHJhZmZpYy9BZ2VudC5jbGFzc1BLAQIUAxQAAAgIAAAAQQBN/uOTKA4AAP8cAAAfAAAAAAAAAAAAAACkgfMFAABkZXYvY3BnZW4vdHJhZmZpYy9TYW1wbGVyLmNsYXNzUEsBAhQDFAAACAgAAABBAOb1UzNCAgAARgQAACMAAAAAAAAAAAAAAKSBWBQAAGRldi9jcGdlbi90cmFmZmljL1NvdXJjZSRUeXBlLmNsYXNzUEsBAhQDFAAACAgAAABBAKuxPAxOBwAAew8AAB4AAAAAAAAAAAAAAKSB2xYAAGRldi9jcGdlbi90cmFmZmljL1NvdXJjZS5jbGFzc1BLAQIUAxQAAAgIAAAAQQAXPaN7qwUAANILAAAeAAAAAAAAAAAAAACkgWUeAABkZXYvY3BnZW4vdHJhZmZpYy9XaW5kb3cuY2xhc3NQSwECFAMUAAAICAAAAEEAjC9b3qwAAADWAAAAIwAAAAAAAAAAAAAApIFMJAAAZGV2L2NwZ2VuL3RyYWZmaWMvV2luZG93TUJlYW4uY2xhc3NQSwUGAAAAAAsACwD1AgAAOSUAAAAA
+  traffic.jar: jars/7370953662af1bb7.jar
 ---
 # Source: cpgen/kafka/configmap-exporter.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-kafka-exporter
+  name: shop-kafka-exporter
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -1855,12 +1818,12 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-kafka-tls-agent
+  name: shop-kafka-tls-agent
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -1869,16 +1832,255 @@ metadata:
     cpgen.dev/jar-source: java/src/main/java/dev/cpgen/tls
 data: {}
 binaryData:
-  cpgen.jar: UEsDBAoAAAgAAAAAQQAAAAAAAAAAAAAAAAAJAAAATUVUQS1JTkYvUEsDBBQAAAgIAAAAQQAHuPLnQwAAAEEAAAAUAAAATUVUQS1JTkYvTUFOSUZFU1QuTUbzTczLTEstLtENSy0qzszPs1Iw1DPg5QooSs1NzMzTdc5JLC62UkhJLdNLLkhPzdMrySnW806tDC7JL0ot5uXi5QIAUEsDBAoAAAgAAAAAQQAAAAAAAAAAAAAAAAAEAAAAZGV2L1BLAwQKAAAIAAAAAEEAAAAAAAAAAAAAAAAACgAAAGRldi9jcGdlbi9QSwMECgAACAAAAABBAAAAAAAAAAAAAAAAAA4AAABkZXYvY3BnZW4vdGxzL1BLAwQKAAAIAAAAAEEAAAAAAAAAAAAAAAAAEQAAAGRldi9jcGdlbi9jb21tb24vUEsDBBQAAAgIAAAAQQDNVwIwFwIAAHADAAAdAAAAZGV2L2NwZ2VuL2NvbW1vbi9DbGllbnQuY2xhc3N1U0tv00AQ/jZxsq3j5lnahlD64JVnLU4IgrhUVEJKm0qpKiFOjr20Ls7a8qPlHyFxgkuLQMCNA/+IC2XsQJVAsOWd9cw3s5+/GX//+fELgAfQVaSQ5lA0ZJBlKJ4Yp4buGPJI7w9PhBkyZB/b0g6fMKTrjUOOOYbFBBSFtqPv+64n/NAWgQoeF8oxrCRhabv6S9sRet8Tsu+FtitVLCDPUdBQRImhMo3boSVgyEtx9kx6UTgIfWGMGHbqvWngvhEed1/0/ndKtzEOUWSiTjfmV9GwiGsMiuMaFhGtz0Q2DlUsY4WjquF6LEplBoohYzpuIDhu/AEkqh0c++6ZMXSEihpualjDOsOCYVmDyPN8EQRi4uDpjG4s7ybDsiVOddM7ElI33dHIlfq2YwtJrVC2XUswFHq2FHvRaCj8gziRAkSJ6rZnSvVbj7/61SVag9AwX+0aXlKFo8FQ/jefQX362hSJtgFHe1KP/lWEUAM38k0Rt5EhN6a8FSNxHxs0ZfGVopvmDAy36G2VLCObaV6AvacNw21as4kzh3ncwV1KiKFvk0Tg4Sfw5xeY7zXTn6F+gLbbap+j3P6GdbJLb1Ddo315vM89UjpV5Ryrna+td1SghCViUqOiTXTIppLjqMW05jGHAiGKhCkRqkA/Rxn3KKJDuSQHzXadg3MaDcZRuySCypWLHImX/yDuTUpSyLbo6SQfvfULUEsDBBQAAAgIAAAAQQDd6OIwlgoAAJIWAAAfAAAAZGV2L2NwZ2VuL3Rscy9DcmVkZW50aWFscy5jbGFzc7VYeXwcZRl+vuxmZ7OZtOm20AZKs0Baks2xASy0TYS229LGpmlpQkpTUKa702bIZGfZmU0bFMUqnoi3kuKJSjyitkrTpJVDUVREvC8U71vxPgAp8flmd5PdZjfmH3+/ZOY73u/93uN5j9lHnjt5P4DLxaIAyuBR4FVRDp9A9Y3akBYxtcSByI59N+oxR8DXbiQM5woBT31DbwX8qFAQUFEJVaAmrg9FYskDeiLimHYkmtLjesIxNNMWKI/1a0ZCINg5w7PbSRmJA22SywIVCyULz4A+LOeLVATlvFJLO/1WynAM3Q5SxiUqzsLZAksHtQE9aiVimrPbcPo5sh0t4fCiVfWzb2iYvRTgJctU1EhmyqCVTjh6PAiBJUGaYIncPU8aYYXA2iIM57PS0KsgREnP3NiYNsy4ngqgFh4/LhSock3WYuuxlO7YfqyklSK6E8uaMrsewEWoV9CgIozGAtd0D9uOPkhbHdCdnSkrqaecYYE18xK7iGUUNBeyd5crEUGrgotVXIJLKaC7nzCsyH7D1CM7NadfoMzaL9BW5N69JS8u4OA6ZbWKywhFKIROil6f8WghbZZB2jHMSKdhO22VWIt1CtpUtOP5AgsKtwX8hqOnNMdKCZxdn3+6I7tODldivYINKjYimtOxgIRi9Wt2l37IcQOgT57YrOIqbBHwJtzlJfX5Ns2ETZu0XoeKF2AbOaR02zKHdIH60lAt1FXBdoFlhRudRmJgR9IxrEQAO7BTwdUqdqFbYHEh3VV80Ig+/RCtwMElRa25t7MU97aGPnnBNSp6sVsgkNK1eEbWGQWKeqYw2mqxR0Uf9lISLZnUE3GB5nlFajZcXBbXSxYvFFheH52b8AYVGvbR546Vk7XQL9Ny7UBchQ4C12u6MIn8T7TZDm0wKFnw1RaEB/0qDNxIFo4uWYQK4LU/nYhJQ0Z2Mh8aTFg64WBiUEFChYVkLkXM5k1bUQJCbyYJleJYWj55V0qFDZm8bSvFPCdwbn3pAwEM4aCCQyqGcTNJZ9FFLdMkqK2UhJVjZaJrRTGO05SuFC9RcQteygCIZZYFWuvnOlM0jkzcquLlsjiVx0zL1hW8Igd5l7CnP2Ud1PaZegCHcZuKV+HVzLBaPN6dTiYZebZUf1k+8qZPMGMH0ITXqnidxE45BTKScuV2FW/AHTKGbkq7xeys+tmiyTB5E96s4C0q3oq3CSwqrIY7ZYpWY0zOxn7XZ+RTVzoCCvPaO1S8E3cy5zDFy+s7ithGwRGBC9xllow0a+ZwRF4XuXZ169rozL0yyb5LxbvxHpaMPHlkos2ynfN8m9TzfbJev19gV8kqMzePMy/amTKGuL5NHyb7EXxAxQelj6ti/XpsoFczjTip5M49KkbxYcYMLdGddjUn71aeT8SMpGYKhLNaHJrhLpuIyCGSRQpoedVHcbuCj1H1+Z1Q8PEs7QzpFj3B4mB2Z+ebD8V0N3H68UnmOMMJsWKEtITl9OupkJ0RuSl0sN+I9YcSuh7nZojAdLSUE8AYjsm241NnYGy6pZDOu1fFcYwzFRt2t3Egocc3Dsv46yzZfRGbfkwIrLfMOCWJ89qDoaRmpOxQ3ApRspCTSttOSNcokitnG2WSRNEN0yImKUgAJ3FKwWdU3If7GXaFN2613ALji1lDuswNuZw1NxKKaNkXhFf2YCP4rIrP4SHGjWxt0vtMI0aE5KWvGfzkNl34fEHFw/giRaEgxv5hWTBK0jf0yuL8ZRWP4CuZHkpWzC5tUM/rEwqLgTxwgx+PseNpaZEJ4usqvoFv0iOuF23ZkZZwYB/zSnTrho4uYjvXtBLead2P79KJtm22sAO2mf70lrzYbMl2z55tm/f48QP2ZwWUA9Io5T27runu8eNHDA656/o0s29aZEJIskJFrTgVW8j6rnelB/fpqR6Z+rgh6/pM9SvMSKWRRZ2nAW8r+EUuF9NeHTumd6hst6PFBrZryex1FRK5mpNOcdw+r/6uvRjRFRTAZ9idxoAuk5lMFrsYjgeJvtq5AqKvoZeSu/TbdD1pu6WoNHmxSKQPTG1wX1yryzaqda00fHFV6PVAt5VOxXSJLZ7MY94iD3Bpo2XRWyktuV3nF0/cXujD3wL4O/6h4J/yo+dfLBczYhiJIWtAz0qT+Q66SpNVk0C4M9+HWcIM060MfnaDdZ2WNZBOzv0VU3CwZzhZLFL3FimDs1lENdPsZvPd5sdT9IuYG+R+PMPaKc7Etx/Psm6LEsCmsZ4LYIq9hRCqKBOeXCXMl6PTdRcV0vbnTFU5mD979P9vuPlvZq6c++xcxq7GHQt9wseCIRQVf8ST1XjSLwIMcZYkk8Foh5jpQwkmupDI1SOn37BZEOJ6SIsPSc/Ysk1ROxIscVFTY/dkK6JKYOW87KSIhcxpc5MyfjPEaGVpK+Mnvg/L8C2o/Bb/Nmdl+A7n38ubf5/zx/PmP0S1/PmB42r5G4L7DrrvAP/5CU/KJzhqJ61X/oQQPgERbjwOJdx0HFXh5uOoPsZ1gR/zeTZPyKcXS1HBmxagBotxDmX7CX5KDpJTG2kE3xeegn9P+CT3MYGlHJyTG5zrDk5g+dFpxj73yAr8jE8vxz+neDW8KMPycX5F+Pi+7RRq95zA+Z3BC4J1E1jluQ9NE2iZwPMmsUZge9MkrhCscHs52CTwICJdzbnNdd4ab3Z7rRxl9teV15SHJ7G1DOTVOYGuESxrzC1NoGcc11YHxnHd7tGph0an7m4cx4uOunaVQl9Avaknn3X87l+Jbqzix9JFuJnvWzi/FfX4JSnORflp1Cry78rTOE9BhIP2p1H2DBnla8xPe2oqNZ7IuiMankCss/EkDgCTGCjj4ybB3fQkXlxGBdZub3wYFY2TeJlA01E5CWYmo6joamoexyubHiCrcpyPZrb8l2AN/XM4K/8KKHw2cbeFqIgwjbaS7mI0ct7MdSl7BN7TaFTA5m7tFMUsc6U3IRQcnkKV/D0s4u4edpfK8/T5lWuoX/P5G4xnYTbAFQnj9vC9UMbxmsbMaxyvH0ED16oya1W5tbO4Vs2FanemeEfh9YxNOyDo2mg1gXgZRb+cqq12hS5H2br1ElBs47MQauBbriySF0/gjZ5JvF0acORMDLZNayDv+S1+l2VwDz0jb7s+PI67uqSohNZ7d9PEdy8/Au8xDj5EeNzF1zg+cgRVpzC2J/iJEzj6QCPXPz2CleGw+14czswrG+U8R3lCUh6bVm0V4wtYT1U2MMo2UtUoY24TEbWZXtyCXdiK69DhqlsJ77NYqmDknNqKAul/jz9kpe+i9B6+V0oRGTOTI1gezg6PYJGUoOkkHgAKpVjgHtrOQOwixne4t3kg6vJuKZPtdvaWx/iWkNojPUYjF0blplxUjnRlnXBmYNZOB+aIDEya9MFxfN47ts43OvXE6NQkXS9ogy5KMlYQg7sQYvRtwjWUtZe7u3E1+tCDvRxd50p9KcqfRZUbgCFaioMpnvEp8Lt/V2bW+JQwHnsK3vzYHKsOyBqRlyolUmqYJb4kGJGPCgS/Oo6vHZkF0AykWnKgXEpQevAnd/vP+AvfdVz+K4n+7T6fdp//wWl4hFeUC7+ciwpR6aZrWbwXiGrU/BdQSwMEFAAACAgAAABBAEFJaIoECgAAORQAABkAAABkZXYvY3BnZW4vdGxzL0hvc3RzLmNsYXNztVd3XBvXHf8+rRPiGWPZxhZeiYttIQHyHuCFMY5pARPLKwbsHNIZzog7WXfCkCZt0r3TpE0a0pWmwx1u66StDE7jOk0bN2marnQk6W7TvXddj/7ecSABwuaffj6gu3vvN7+/8X7vqctnzgJYxxb64IBTgovDDQ9D8VG5V44kZK0zsqvjqBIzGTwbVU01NzM4g+X7JHgZZlpEaVNNRGpTKbm/UTVMHyQ4vShkmCXHe5WUqRpKvCpBO4qmpIxCTEORhOkcxZjBMC0roUlOkuhOhTQtDTaOV19TPnHJh5mYJWE2RwnmkDVxpTcSS3YqWsRMGJGdumEaDG7VVHroWTa5TEu9sL2mEAGUSpjHMR8LGIrGbjN4SVhKNvUUQ0kwl7vBXicJi3CdhOs5FuMlDP6JJAxSl2w0K32mheRBwbGEYymWMbg0a3lWMI+3EsrHhCVqplSt00/RC3NUoJJhTo/crdTpWkw296tmF70ZpqwJEMYAOsw4BlB7yYcgIhzLsYLBR7wp0xCCGGbn4z8oyFdxrMYaSo6EonUKUnKpQWys41iPDQwFRrrDsDiEmIa8WmeihmOjcMHVRVETUdjMsQVbSZwcj4/TPxK8g15sYwjEdM1M6YmEkhrNsipN7lEMIWY7Rz12EOSqFlf6dh2ZRFSDFzuJSNPjSpUaF+a/lONlaKS1XjmRVgTjtZLS9sYPhrAXuxjm5lh2LK2n0j1VvTolgSHhRopxNjPqBE3MVHWtEC0oFZW4h2Mv9lHCmXrUBm9sUuRE7ADHTYLWLWBOetFKVrcZoQr6F9vtHIdwWGwnEyolVzBPLBvKWycuCvxkjg7EGBw6IbAk2DrFGlI4joBs9lD0ahMJilKwMZ+/VhBVsre6cktbPFzmRTcDhNU9HBp0Bp5Skgk5puxQU6IA1+cxfkqp7cUxMqe1rbWtvV3INzhMId9nyycrvehlYNVit4+jH7cQ/CKEsqpRCc3L1VzXJaeiyrG0osUUy4dbyYfW5ZUbqtrDgv8VHK8URST1yGasSzF8uAOvkvBqjtfgtQyLLUmGEkunVLM/EqMuGTmwZvmGOtEuj6hUvwpDKbXCaNoCuTZBaaPJptqrNIvMptwa031yABXov14E7Q3UfIJ5g/Mm0XvfPKEaR5vqW/E2CXeK/H87w4wsQYNmKp2K1frGMNrrNSJv7+Z4hyhbD4EjJwxR2vdw3CtKuyAma7pGziWEEfcJhLd6cb8wc0v1oVsryuuaNwVbD1WE28PlPrwH75XwPo734wFqbFkvUqSqL9IimwIRAjim9yTVBMFVOXmLm8hYIwLyIMcH8SGSngWagrC8hVhjalKmrA3ZAPZlYyWnza5IH5FFxtCSwI/ghISPcnxM1OLSqbGRA6RcxFR4/AmOk/jkaNYQ0qsmT7oJrjUNM1kh/jTHKXH8SKpR35M0+314GJ+R8FmOz4nlCXg2jSh0HaFGKahPcwyK9u3uTOnpZAHO4BEJn+d4FGdHTqHhrNIpoAS/a/euXXsolo3jt6wWdY7jMXyRodDUG/XjSqpONpRsR82lzlO6wqEvcXwZT1BeUY9T5B5RjrkIDK8KBnpQC3bgKxxP4imyy1RE31h5jew4ktas+om0pJS4VYCk9ml8TcIzHF/HN8ZgNkYbNQlZ67cAZLg+eHWZ5Qf9cIJaxLfxrITvcHwX3xs5CjTFpFJSzNp4PKUYVOOcUoPa0rZ+kR90qORzwW7I43hrhILnOJ4XqVhEYsQsZO9J+AHDglGuvVq3ph/XBEF9X0xJCoNFLv6I48eiat10cpmKFz+l1hjy4udUx231rYeq2kNtN4rIvsjxS/yKMs3uowzbJ83Za+RyrmOE6vbm6OHm2qZ6UtxAg+LINLNPnMdOmnoc1LwbWg7Xbt++uz4aFSsShbuOjnCG6Y2qpjSnezqU1B65Q+SnLzuMZstqZO6c/AjJdk4yIWrKsW4it0UWRNVOasrpFL23jZO4caLE0OYpqMnDt7lm3LE3ycE7CasnppPjlE4bbBlXPXbymXiQ0BvNDcqfC3Z7y0q6QQxdciJqf48SUyASck9HXC4bNqJsOcOyqZ3gQmlUT6fEyW/FzxrnqwQh9Z9tum5SFcrJJsXs0uPGdA9jPuZgTonRBaaCuWnez8pUtV69W7FFD8/HO+QYjeL9DPflmmMTDgvdKWvxhGKUNep6dzpfikzGuKc/mQ/HyWenXBF1ciIRpVtGjZeJdGbVkYiXFdAAxraSk4U+xtk0iRVxNp0VjwwSufyNFt5kiHxkxMXCntyvp///Dk99c1jl1XmvBlIxBCozacxgszj+i4vFWOFldBd0trJ26qANGiVmXUI2DMWQWCmNsFPyXWLzGRZenZQqa5iYrksz6cChhoRS/Bq/ofn/t9bX7+j79znff6CbsUPcrmnlj7SygJ407cIdOg32EL0w/Il+PdbiLHjxZ/yFGIiUlcJF68Djj0C66TQKmkJ+3xC4g85o/xDmMjRXDmEhwwBW00sZwzkEq10BV/gMQkAGVQOYW0GfGaz03JzB2kFUD2GTA/tPXHky5K8dERUeQp2DhLgrToX8N9irDWfQBDSH/M1jNArxts4q8WYrdQfclZa+kgrrbeVYbc9UnLKwEI4uJheBufQbQCVhFcU8qHTxvoWQeRALaWJYhL9aOEmXEJDE36K1F+CYfQmLJQTpawV94W+WwL/TraEEc4bxwl2El4ue+228GkOPoYUMDZ1DyxB2MzRV2LbPrbBMbw6TrdERK188gYWhJ1AaDtFiBvv9Bx0ZtA3i5iHEiSCc9cFvqSkjH5agmu7we7HMsrkYrlGbL2CBo9Q28x9kJl107QwI0jAggl0c8nf5j2aQ8CfFI3VqXDKESf4/8S87Ge4mLolWnw/70xkcvx887H95BrcNQHKdgMu5yXa6may/XYTpPAoG8boTcIs4kfMiSLb7W8SbFbpAtSfgcQ7hjQ7MH4C3WCJR7kG8JYO7BjC7MuBxWXs5KD1KdEWV4UG8cwjvcuCkf2AQ7yadH8jgwxl8vNpNqfgpC+OAO4OHBlBcGXC7MsgMCwg/jKEMvlDtIbLH6YboOYPzwBC+SqJG8d2M6fQboSxZjuuwghBeSVfkVejGatxGz9uxBndiHe7BejyADThLUTiPGjxLKD9HTxGLDnC/cyu7jACzAtJSS/8X4aHQXCGBkoQ7KJ3sPVqkF9CX44oYKfJtOmiTXUApZV/RRVRJNC7/m2hdFKv/UHzvHY3vAfJCdIZFIStSA5gVOoNvgmroW04qjO8TxKFTjaFTVpDnUeq/YLtdBDHP1NHKdkr/esuNQjhLt5It9P9CsU80O1vLWtIstJSEbEgH8UP/T/w/y+AXlBUnR3NpWOhG6kCbKG830tclC+fLEJ4upMOGKJnH+vUyH5xsBvOz2dZ3CZsLcTFnLMDmsQUI/A9QSwMEFAAACAgAAABBAIIeD1QdEAAAdiEAAB0AAABkZXYvY3BnZW4vdGxzL0tleVN0b3Jlcy5jbGFzc51aC3xU1Zn/f3ndyeTycHg5UXFASPMkCqKQWDAJAQfyMglBiEovk0syZDIzzL0TiNb6WFsVi69qK7a11mpRay0gDAnUatutu+tu9/3qut3t7nZfZd+vLq5C/+fOK5NMgC6/+d17zznf+c73fpzw3rlT3wFwo4y7UYBCDUU6ilEimLfHGDXq43YwVN8bHDFjvYY1LCi5KRgO2usEhZVVfRpcgsuycLcY1lC7EXVDQ2EpyqBrmKVjNuYIFg2Yo/WB6KAZrrdDVv0Wc6zHjsRMS1BkmWZYMKcti4c4GtX+y3R4MI+H7o6EBsyYYH4SKByM1O8Ohsz6LsMeanQTcoGOhVhEZKGgZQuqK/MBVuXf7UW5hit0XImrcugMREZGIuH6llDQDBNnUcw0BgS1F0LtUN8Vi0TNmB00LYeJq3X4sERQGjUsa18kNkCeF+YH13CNYK6zFDLCg/U9diwYHizDclRo+JiOSlQJPNOPFxREdgsaU6RN2tvYP31qBjGUoUZHLeoEWiASHiVJlEZ+Zqn4ekGFs2SZgXgsaI/VbzLDZswI9aTGrfsDZtQORsIarhMszVLhD4XMQSPUFBuMj1CwGbhSrML1GlbruIHWmCOGMcs2R2hyZow2sCBJEinqIjs2mTKNEdK/Fg0aGnXchI+njdfZnTlA4B407XbTsoxBk7ZUWTVdNh66wnodN6OJzI8Yw2ZLJBww7G1Be4hflm2EbaqvIo+g8yBzowUbNLTq2IhNaZpy6aawo2oUInUL8mHtc1Msfh2bsYUmaO4PKkus9Ff1udAuKKu3R6L1luNJGjoFl+eqqy0YHu50mHfjVnRr6NHRi61pWjJwG/kgXyXEbykGV+bVe3/bTNgbq3Zo2EYnnhIzXNhOTTruVDdsjtUlKXWjD/0qytxOT8jD9A7FdRnuVCB1xXD+zXtY7dqlIwA6ocsKDJkD8RDVWF7ZlidQNW7erEREp5ifcbsV0YynKZca0hHEHiqAFEVCo0RVObNacwXhQojCSjKjUIV1RBSq2SlUPcFdIW7WsFewPHe/YRPvrridlHlTeqTUY+mwEWdADdAybHNDMGYGeERQaab7khQyA/L8TGjYR+nki0NujKJQPe7ScTc+SWuxHGGkIMY6jBFF02WVk6Nej2k3luFTuFfDfTruxwOCWTmr1FrQZoQgS0rtk/f6U/NE8CA+reEzOh7Cw+lQlwNCfQ0ZVoe533ZS0A6144COR/FZ+kXYmc517M5deyhGcvuYwJubhFpi5gAjUNAIWS48QUO1rNAKmqmjWPXhxlI8peNzeJrEm+EBS8WBGRx1hwL+vI4v4FnaRsgMDypQkuhXC8/p+CK+xCRgxXclhalk4PfnDUGC9Ur6X9HxAr5KJ2c4to1g2GLSnHJ4irmqHR7mbm56CS9r+LqOw3iF1piV3tat/g0MfzEjPBAZSQ48ORpQc41q/2s6vqECqMuOJOlRlHxTxxv4FtmKmSMR5SkV+YiYPuXCUQHcOIg3lS8fF6zNI7pLmanq86BQcViGkzrGMUFR7mOaMbuMIG0imNc98iCe0QDynZkPp3L315RMvq3jLXyH2rFMO+0YgjWXxF8eUXlQhPUeCmm9C99j7lGmaMfijMaOMYYizEJOGB/Fr+r4gcpPZYPZkz0oUdK5Fb+u4zfwnkBX1UpTKNQ8ZitfvTx/Iu9vLsVv4YcaflvH7+B3BUsyUIEhI0bWSDKNxogNtCTHxOX293TuXLNm9dqdTOzlbdN2pCAbld3/vtL7HwiuruxvnhlSaVdTnP+x4Io69a+5dZO/w9fS2t3r3+hvaeptdWYVxj/V8SP8GQ007RXcMlnoCmePuTduhgOm45Vl+HMdP8ZfCIrNkahSUnna9DO1S7ocJc0/wV9p+Gsdf4OfMsTl2kuXqkL0gIqSu4NUiJLsspmThuNZbcyotJq/U4Hx73OcUq1o+Md0cZQhRuGvv231tWtbsge5cQb/pOGfdfyLii8L85OviungXaYHLvybKmL+XYWLfDFGoftPHf+F/1bB3bQnndQatmOU0eoZDTmXzkk7HTWWJp30f3WcxQcUueOkgt4LOOh0LfwSNeuHOj7COcW4oQJT3QXOmVptqyrjIPWJK0UE9Xn1OHO8KJNCKdKkWJcS0XJyHbsXBv5o3J4SDlKefkmRU1FWqotbyhh1g1ZbcJjMLa68AD3K1A/KLF1myxyVM4bMwHA3S/J9lvK+C2zcodTmxnpGNvHoMk/m80g7oioIpsS0q1CeaqZRk4XsNvpbaEFyuS5eKU8GIr9THAfMbO+V3tHfMqO3ueRKVUeZMXYbCuFiXa4WH51kMMckBdfP7GQzm6OSx1JdrpFlSh6T0VVMCwD5fK7RLRXyMU0qdalSeXjxhc9T5fPeOCWqSc2kYt/fme2EhM1VeZaR7jhVMGJO7oCkXpdrVftTGInbHtr3+lJysUqX62U1vYmBM8hOwTNdGgrsRl3WKLBCli6MONKgS6PcxPGgqr6mRIKMof1E1ql967NF5sV8fqqcpgqT/c0o56lmlQOkSZdmaaEO7IgKzk2xmDGmmpiq/hZFZasuG4XtkWZHUkuVlf15nCTPnCZ+pqz+ixvCGdmiS5u0J9M1CUtFuS0X51hx0d9y0TPYbQj7r8LNW3rUcbcq1+jO3hZcyHAnJZ8z0qvLVulTFxkRddtQnnUmf5ghJdXt0qf6lL/epst22cFaSJUCRsy5p8iU1lN7lkdZH8gdutwpO+liySajlykx6emjl1pCzXTF8P/sQsSY1rV2Rs1wpmuVgC4DQgLnMJZ1xu2MEASbLqkpymJrzMayyYgcuQ/qMiRBupiVTKRXVOaHVZJ3y7CENBnRJawuyubnA1TOGopYpibRnNuI3qFYZJ+xK2S6JSIxXSyhymYZAwM98WiU7aNlDmSrtdwd6t5FRqdJqyUSHUvyVyr7ZUyTu3S5W9i1+XLhMoVcBp7e0NTb2e5v2dne2dfKOqTtYjsalUI+pcu9ch9NNNkLbL+A4VxYM5PwzpDfR+UBpZdfEdTMoI98rQJzelfT1p7Wne3+tjZ/j0A2U8bp+5s+IxQn2aU9wcGwYceVstfl3j3e9Es1DusaKYqWyIAy0bZg2OyIj+xSlxC7lFe5M8Fd3XSOONF7YWW+SzlSPYsCDwyTgNRmjQaR3FIYi6vrq55IPBYwk/46O3OFukIhY6pujkTYLcSMaLtpD0UGrDkl8oxbPi9f0ORZVoNyiMVq9txgeDQybKaOT95ybTTUfQPD4rOT7S8FmER6Cy0iZFrL2iKR4Xj0wuEhZ2PvWDRfXZcv0E9H0WKEQj2sI1kwfFFwc2t3d2d3gy9ghMMR26du6XyGjznP5/iub3csMuKzh0xfV2u7T1mT5YvsJkSPyZhnN/jEJV9mDpWcbt8mfS75Cmul3PlJdcMKJ/u6hKXAwlygdHfmkq9NW0tfP7nkZfYT6bVJ04dZT9WTplcZSWRK25ek6hs0nYBRR5hv0sZk0vqeYcslbMxnSeY8Z4ptd+e2pu4Of8emBkcUWekMm2bU8gVtyzeJtVrfLjNgxC3TAU4Kyhe0fPFw3FK2SKHRqfzhsBlrCZFyk0XO8fTd1sWsRJNEuniaEZTFUxIY17HoKQDYDpfLg/JpiHyGowLshEf9MYDfHnWf7rxnYw7XH1Lr8jBrWKgLQ34/wq9bUOjg8VWfhFSfhrb9JEpPwF1dcwJzq2vGMX8cl5/A4qOEETnA50Kou8ZrePIS4l2G+Wz1r0aFPOpQI1KNUvmsHEzhDxO7wr+8unBl4VtYOo5l46g+jEVtx7CyJoE1p7AOSKC5aBy3HHVAZ2EuVqTe1xKNOrScjTtQzbkVnK3BZagle3U8vl4e44qGgi4Na+flUPE4NqWoGOB2hXqlpy1FRJtijd8d4+g6hCtPo2+757aik9hxGmXba07ijtL52JmAcdSR2gFHjkV8rqL8rsflWE0N3OAc7YJ8iOs0lhnZs93qzyz8Umcv4cnCd2m1x5zAYAGOZERZ4iysJYratEIK3uBsGQFOVXuGJzBSABIZHUesrZqKaD+NUSpof0dtAmMTuEfQUOQtmgAj/yG5R309IngHSxuKvcWexxN48hBe9BYXeosTeEaNnxlI4FBDSa235BS+rMT+/HPnv+eMXkyOUHL4/NFxfC2BVxu00zi4Pbv4OvHWKkzqw3PkJI41uJzVE0CNt8Tr8mrjSEzglBD49DZn6W3Aq2VG76RHdQR3Pg7jByT0uw6hpx3k3/cWn8K76jxOvZKh/bsZ2k9j6fYkZMacfu0YfvMkfq9Bc075wyQn537m1Tx/lMCfKJ7O/Xgc7zc4FP7lBP6WYiv1libFhmvUlyO2f2hwkwtXAj87hX8lre4E/uPw+R/xtBqF+H8AR39el+fIOH6e4fTwuXuVMdWN4/+qa/nImswBLOVzHS12PRbgZlyFJo6a6XQt6McG7EMr7sJGPEBDfYyzL8GPN7EFp/l+G234IdrxPjrwU3RKEbpkEcuKxeiWVeiRLeiVDmyVHvRJHNtoO9vlafTLC7hdXub3q7hTXsdOOY5PyAQMx1S74TqPShTTWJ3fqPN7EPgIt2pYyt8HCH2E3cnvjzBXwxmuf4Cq83Tx6ds+IJ+POnZcQKNfQat+Qtm0smPSVUyvBF6pPo7FaWttq0kJ/ematKm2U2TnOwjkrq2bkIJCzh1URv0u5tR5ixLiOqRs8r26usKE6ASbW3tK5qY0ocx8Qi5j5fKOLBiXRfPkioRc1VDiLalLyJKELH8OC5wtdYoI+sz3aaE0unkdx2RFnQo+cp0TfA6fDx4l5T7q5Wly4rzJT3JcSw096cw7b84nx7UpLTdTv4BJ6EH19xKGhiAh9lB/w7gDIYbkEVgMhE8ixt0RPIMoJbAXX+X7Ja4chu1oZwlKPsQsCvYc1jgaOMjfWWxuZmD7AHMobMaVcXKejGljJFgFxfba47KSdt1QpGycEqEUOHWDt6hwQtYWKLsel49TIDdz5i2pmJANnJRbErK5uiYrS28xDfjn2diUjLj7UcqDZtNKy3E3buS7AZ/M0blbXRqmSKpnMlERbc486RiXri3VwpzWU51FOpsAwH00jPsZyh+YguisY1AK0fucVcZzZ/WEbGNjIP3ihEG5vaOOPHxiXHY1FNV4i2rJVUJ2K2upUMay5zAWUwQczk8NdVpDsbckIXu9xW/XVRe9JfHthcdkX8+43HOEEr0SFVglEbK1Hs18T043DzHmP0yIRwhzgJH/Ybrio46qGlF0nhNJjzjjKGu5JsMQTSLnyWXJlAVOO2uus1M8xq2u5VJMP0/hqNR6XXWKxfaaWsrv/tp34at1mPF28NuT/C5rKHL8Y2/d2yptljIXl/OUq5mZKzJ8JHP141x9gutPkq/HmVKfcnioVzyUq//K4Lh0hvoyFGWm0nRrZ6nAbHorlCedGPeUfI7vzdAZeUSec55fcp7PO88XnOeLzvMl5/l15/mK83zNeb7uPN9wnkfkGNQfQkTelBNyEt5fAFBLAwQUAAAICAAAAEEAUZVb20oJAAAOEgAAFwAAAGRldi9jcGdlbi90bHMvUGVtLmNsYXNzjVgJeBPHFf7Hlr2yWMAIAggMEYRDtiyLcgUsB7BlAcIHLjIG44R4vVrsxfKuol0ZnNLQJE2PpHd6QJpeKa3b9CKklW2cOvRK2zS97zu97/vOl4S+Wa9sYckEvg/N7Js37/3vnBk/+fzFCQA34hkXilAswCGiBKUM5celQSmYkLTe4P6e44psMpTWqZpq7mAo9lV2CHAyLLSY0qaaCNanUtJQs2qYLghczhyGCmtV1YMNQ6ZirUe1ZNqMmSlFGijDXMwTMF9EORYwrLJ4NWKW+6SUoZjBmClpcSkVD09+GwwlB9t337qNYVlzHrPNFHJhIRYJuE7EYiy5wgjSqmq9DM5exeR4SN5K3+yCKrsaXHDBw72xjFT7uhoqO5yooOnhmi0btruwEtcL8IpYhdUMay1BhiKnU6o5FJSVFImiH/WYKkumsluSTT01xDCHtEc1g0yTFYaQDSAHYKiy+ZpEhTiANSLWYh3Dol5FU1K0mMNH9gVs8WRejuOzGqyohfVEgmKr6lpoDnyoFFAlwo9qklmIidynmlyTnmJY7MuVFLXpJKcGQQEbRLwIGxnc+SwMQp9ktConTSuVjvAdm0VswVYGh2aRF2Vl5yRgSAAFf+XV3SOglmF1AZ7DFLQcvjmow00CdojYiV0M86ZR8hwmXFI8znCdLx8Fx1uHBhFhbp6gGpGBpDkkIMKw7kq9e6yoJGL2d+SkrCS5F53Yw7DE7FNSilc1vJrulaeBudCIKM+6fTPUZ/OjowzNaBHQKmI/2hgWxJXBoJykFAiaCSPYpgwQ+qZIJ4MnJzwppVc5GWyTTIqBRslzADEB7SIOooOwzMJH5g1IpkxAGTblYuFVElNuSyuUxlfk0+T2lslNpOYwOgUcEdHFfZWnpiUr3HFM1eJO3MJwkGyo6VeGbMekNVKRGkqaStxrUTVvW6Sl1ivr2iD5zKua3hOq2eft1pOKZhgJb7JfNrZ5A6ae7KdB063N3S5sx60iuiExiFSCbemehCo3KVSRy30zK25qkVJZRlyAIuIYerP48/kmZdYnenWi9w3MzF47cC6oOC6gX0QCA9nWZDmjQTKUrZspCUlKizqgNCqyHuduqbiiwibZ1tirlnN1EUncRj2pN6WnkzxhogU1GzAFpEUM4gTD0tlEUoePWzNe2wUyr6uBO2RIxO14CYOL0EY0zk6F4vBZDbMZLxVxB04TIisQ1C+ocVLr5It34i4Bd/OG+fIsiClfkhenemTNNXTFaX7qCq/IqzwjqcjBtqZwbJuNkPhjRHPhHng4kleLuBf3MczPds62lDpIA8M2X3MBWfb+PBz2Np4sTryWoSgS5kfQ60W8gbeVUqoRKWE48SZSFdtbv3HLVp6ukXBjrN6JN1OhHuCTtzLMnV4lkgtncFbAA9xZb89LvJjaq0lmOqVMt/ir+WqKPcTFvkPEO/Eu3sjpLOdLDCtmmpxjVWUH3/QeEQ/xmDsM2sAJ50S8D++nJOBSOpSUemyIp+uslTQp5gMiPoiHyS2D9g7rWD3ixIepZ2cLP64rvPRNb4+S0LVer6l7+ZKcMnkFfVTEx3A+N/tmqxN7lYr4Aqg9P5qXc9NWuvAJZASMiBjFWKECmdI0T7Fm7Xr2OrGYW5AfAzfdqcZFPIZPUvQGpH4lrGvU3Q9ReGnGz39+oVk3e/RySQIepyDlXab2p82pQ92FCRTz+vu0iM/gs5RYFlzBF7WLbwJPiPg8v8q4TpD1inUF4uQvingSX6JQWGS+pashGuXxmsCXRXyFh32OqU9p5fSv8T1f51Uf5ZeibzJsCfB/DZE90VavjxLYeyoS9lbubDsQ7ahvj3jpOLIYfF1HA7f4K615pLWRH0PfFvEdfJf0yvpAUk1cPacLHGWEImy1rPnNqqa0pgd6lFS71MMFifIV16E1LyCXH/whXommJPe3SElbimvq3CYZZTm1t+8a5NUVus3NuIqEdpDW4n5+jhwoIPJaJFylLQn4BbWlrgbyk2ldrWquVu356qlT1MkJ++LviunplKzstuLkpKtGDeenw6xB103DTEnJFsXs0+PG/FL8wYU/4k8C/szL4C/k/mnRqjao9yu2hsnKmOr+Z3JdYDNOCt1L74GEYqxp1vX+dDI0m6fyN7YPJZUC7F0F7nb5IsJSIhGjyqD+/jc6HXLyfGZyu5grm9gF1iBGNTpqwgnJMHg2ClOHrmB3FwH/zj4kXsh4Af/N3oRnZaU2O8mMDdQXiqgh0cuJXxlpJtA3vfKI8j36WkEjo7GkagTsEYvx+/RbahGXwokf4IcotlgfgoM2AkfHIXSOoKx5HK7OqgsQM3CPYGmLe/koVlRncMMY1jO0BsYQYDiLFTTZxHAJN9Y6/B7HJWwfQ6gIh4YvP+0fQz1nmTuOxk737hHsfdx/njQUWRiWEQpgOWGowBICWkuvniiux83w4ke04kbx81gnoE6AS0DNM1jtxo+J7iDsjfiJJeentPtp/IxmZAFbS2tOoj98AU1VGby4hdAeesBWf7OlPoOjY+gh+KPoqy7JQMsgVeuodtDsCSz0OCYZTjI6LU7VOgKjeNk47un0OEbwygxeVVsScL8mg9edhdP9xmG4A+777a+3DINzv6221FPqIbkPekozeHet4CnlEjN4L5GFDIazaD7E0XhKpr2xA/Ppdy3hX0ez9fCgEjegigLsxzZUYy8COIIgTtCD6hRR76Yn2L3YiPuxCcPYbHlsLUqfhUfA4edQI2ChgJ8/yx+yF+buoq/n+MvtDNFynOjEL/ErO1OqCAhPCvcoPlI1hkcYMvj4RVwEzs9Im+30eKaLoL3vPso4B427S/yOTQ9CpN/y03eQO4q7bxrHBGXSpdZAieMx5yg+lcHnAv6KEn+Fo3tTdwZfCAhVk9TyDYEMnqL5zPTYSTeuXZQk9eSWBjI1TO+zRsvYhShqY5c5O9nEzSpi1MT4CWkDG6a8LqZxn42ipXpZBl/1T5SfPoel1f6JBbh8DmULcNcwShfgTmvNoom0WO68nQg0sX4JIaXSU9PgVpLRoJg4KWPnYh/Fqonyt5mgtiCCVgvgejguUwiLmYVvAjROXOZ/iMkSCPgEKyonIb+eqtdVloeBMvc3RvGtR9E0s2YXk02/sXD8Fr+j0UnU39P/v+LvltOK6UGg4h8oo3uPin/S+C/8B/+D5/9QSwMEFAAACAgAAABBAJ0ILGbhAAAAQQEAACsAAABkZXYvY3BnZW4vdGxzL1JlbG9hZGluZ0VuZ2luZXMkRXhwaXJ5LmNsYXNzfU+7TgMxEJwN4ZwcCYSClgoQNLjkA9DxKkAiEr1xVpYjy3c6+6Lk1yj4AD4KsRcQBQXbzI52Z3b24/PtHcAVDhUGhNMFr7RtHEedQ9LPHGqz8NFV0fnI6aRaN77dKAwJs6VZGR1MdPrpdck2E0aO84sJHRN2zi8eCGW1ttxkX8ekMCacbTWJbdf6vNG3HLk1Yf7Df5dFOK+71vKND+J19DfGZW8j5x455bs6ZYV9wvH/0QmT+yjnroNJqafF9y8FQdKiL5KvdlEIV8KGgiOZlNIPsIfJFqc4ECzRq6aYFeMvUEsDBBQAAAgIAAAAQQCOaaeyihAAAFoiAAAkAAAAZGV2L2NwZ2VuL3Rscy9SZWxvYWRpbmdFbmdpbmVzLmNsYXNztVkJfBPnlf8/W3hsebhkQjAQEASCLR+ChISAcTiMEwy2oZhA7CSEsfTZFpY0imZk7JCQO6RJ2jR3IGmbHglpSFpIsGxgS9J2N+12u0f36t7d7XZ3u3f33m1z7HujkWzLMrC//hZ+nuP73vG9+73Rdz86ex7AGhqZhsy/Ii88mKahRIeGUoLvgDFgBO1ITAW3pJKGHTHjhDKzp0OFzHjYIlxeta26dTJQgxdelGvQdUzHDMKisBoIhhK9Kh60o1Zwl4qaRjgS722O90biiumUrI/EI/YNQrAQueo9XszCbA0+IVhBmOUARY14b3BH9wEVsgnFVdV7SnEZAWXM/HId81DJhw2ZsUTUiMQZwtc6htVhJ5l/g8i7QMdCXEHQbLPdiJuWQ2qbEFmsw48lBG/CSFnK3aRtGq4kzHZopexINLjVsPrajIQXS7FczncVs3LFcPZ5jyUQglU6qhFgVqy+nkgvU5uZB6ehlrDeTPYGjYQR6lPBfqOn3wiyFDEzHrRUKJWM2ENBy4oGt6geIxW1O6xoRo03GiHbTA55UYPZwiyoYyVWMTOV1fINrb8I4QahfI2O1SJgWUaCVFJ5cR3WaLhex1rR4jjLdAxZtooRSuOsud1sUDlVg471otMyPkOoX4U32RrY7pUTPaQpqcIqbkeMqFWKjewWfK56O5mybIuPouqjZsjxjHJsRpOGLTqacSNh+gRlsiF7Fdv9qqrWfHdpqJ68JC62VUcLtvGRbTPjIYQ5VdWT/UZD60RRneVytGOHhp06PoFd2eiJR8xgTySqgjsNu49QZPYQGqomk7x18pLLeAKFBmGyW8fN2EMoZ/lu5J12I6YIc6umRNjqxXZ06ujCrSyc4tjdG5HTXFbgINVdpbidY1ZU3q+GMgoPqaQd6Ymw1vm5j+NJwx2Euqn8KeMdQXsooSw+hWUdNJNhOYOhoxshDvgoe6WcgGOtRTaUjh6wususVLflqn5uVUtLAeWLG0V0HJD4LkkkVU9kUPJNVEcMnJ88thrMt/pEhY5fKgX7yawJsvKDF41I6rDAhDxJZYQJwYL0pnRbPmUjBnQclFOWGym7z+QAiyhLSA9JmriLsLYAzUtZyWSTu3Xcg8OsA0slBxQfccEFjiMauk/H/eI2GussZRlRLx7EQxoe1vEIjhAqJjqPOBYnjRlhFVW2aulpHoxw+I2l6IleVt2l4ZNZGrzTsqN5MKQSEqQaHmdzTOUq2+UlB1uKTxEWh4x43LT9oni/3af8MTMVt1XYz3UnqWxW4WN4UlT4GULgwirc3Zc0DxrdUdUg1eFpFifKUqi4StbHOWjqy/AsntPwvI4X8GI2pJ0E0sopJspR5dm1Y8fuXPEYt9UgbntMx0t4mS1smzcnEirZZFhqzPfGQxfwPS/24XM6Pi8ZZ9qAEU0pcY4v6PgivsRmjVitkX6mtqjqAnat7hLLvqrjNRxnKkkW7eDFUPYIyld0vIETnA2yFXKKbLBHw1sskbORKxM3iQaNaIf7Ps7UXyPMHyOyi+3GiT+378UpvK3hHR2nReiKMcgcCJdbzmptyrKMXiUqTusYwSh7raOhHT0XT+g59W7HWR3n8EuMHLGaYwl7yEk4XbJzXse7eI/VrO5MsVbypM9S7Srj8vZNHd/CLzOqmeJ8cFlr1sd3MhubmSkj1uDj9ul9Hd/GdzhCYka/ajLjnC0lzfKTZRtxiZ3rLyngC8ryXfyahu/p+HUxWkWBI7CQCXmLxkW839TxW/i+E+ts3ZBTHpqaClD2gfC+ht8lzJsY1jsSKr7DtdqD+H0dP8AfsKMfZIOrbHG8vWAuGMekqc9IdrCGVTyksiWuAIfCpa4Uf8QBKxv1EbPejiXCkaS0G3+i408l00v525k0OezsIR+K8EPRvyP9X+j4kZQ6Lys+aTvFrhQ/5mCOm3FVir/mxktSfiga4aCol+wskfcTHX+Lv2O6Tm+yS0KJbbb4QrHUlQmmf9Dxj07fkM0uXvwzfqrhX3T8K/6N7TWRwlbTyaReIzwgddWS5H1Nfss4pV9ksgoz4tL+H/hPDf+l47/xP66qxrb5OGwqbqHN5LjmwNlucdeZws/xgYYPdXwkYeKbDMIu1GdY7VxTGZagE1GRKNIpshObo1wj1UgenaZRCYvoqHK7UgmWd+WFNFm4yjVSqU5lUkOnOW0Hp0wql9R/gls/mq7TDJrJgZmQwLy+QABfUucnbGbr5BM2xZnqT3N0uozmii+MdT6SeVz0XCaU7eAt165c2zQG1+CleVSp0XymSQt4Vpgo9U5pindNmQkuTDqfPyeAAV7froYcrldwE0SLCPVVU8MV6oLIz+1DXpM9TnJLtL1Upyulyy5Jqpg5oLy0HOc14mFg6cXPzcBUpVM1BTJh227am3rYw2RUGu+YWzLqq6U6jep1CtLKCW69xbFCmW22ZFKqZO3xA6i7zEmtGO9zYNI1Oq2ma2XiSiW5NjLCRkb4xcYgWkPXa7RWp3Uy8MyexJ1PzBI2J8xQX2ZQ5maN1uvUSDzolEesnaluThN9EvTU5aWNtEmjzTo10ZZsnXVMEzPiXAFjfGhOB9lH9xAcz5L7oobdYyZjbZuVEe+QJpD16XcVMjiBwBhEg0ZswwWTQDKxIJOEj4fiH3qpmcrLaRtt16hVpzZqJyy8EF1ODRFrl+qVBJgU2fxVk88xxoRLq1DfqdMniGelmal40sV1aF4cfY9G3JYtmgTTwSYIG8mwQ8aHabRHp710CydD1tgeaSEILfmJKP+LxKTOPh9gWfNgIsLOoFEXYfklwXqpg27j1EW3F+5gxlfNKI9MLKJo6A6d9pPBs22efnZNRWJKjU21m3Fbrs8ahQoZeVtbrjnzoUTiqoZ6dOolGSC5IeeYbHIKaS5UJMomJ5mWqSraYDCubCfmOjpaMxRkXqEDOvXL1x4tkYkYYRzTKU5mjnHG98Yxri/EeGo28gHhvNBN6mSR5JOkyn7akLGhKfuhZvaENNWhpMzV0IBOB2mQfSs7PHL3O6lEcM7tkD0H4y6dDgmGdyzRyvI9Oh0WUaeFoqalNLqPcN1Fs5T0LcH8/MSHaW3p2N3c3sxhNT3be7qOX9YR6Y0bdkoOeu3EfmP9BTtT18FuaODS32SGlXy5Yp7tqVi3Su4WTTEzDr1QP5Ny31dUXZRD4Ab2clZGzsHkW6BywkVatD4zFQ1vVrtUdyoStQt9VusaK/v/R0EEdXm+UQvgisjeDjOVDCmZiNlD8uO7XnA4s7cri+cWUQhLMWuzabJ5k0aiTfHsH7ZmltCzXnqOntfoBe5TiafNZWPMIvEBs1+5PDOjQ86eL453aRcwQ3Qrpzoe0pe1mmZ/qlDHOBXi7qGEKgB+62RFVU8m0WREox3cWXLXcIxw495Nu9pb2m9a5ycOLX+/tHr+iG35x7UPtf5uFZJvqM40n5ni/RHLn4qnLPEVxi0lnqI9VEbeUvocYYmTTuvG0ahzPlqocN3AqnqyB+1SeoVQ5/Dk/tRv+J3RV4Un8uWZMRL2yxQaFR5fJDQ6sVTvfDNJrpMvVI3j+hRWTzISsmrl40BjtkmpzXb1jcRW/LKXXqXXNDqu0+v0lWz3M15BrUasO2wwKaMna8Py2Pi37/3/W/TSNzMsL4x7IS+YhStmavSmJOy3dHoMV5TS1whrcm7BJk8qsXbc9Mcc9fq5aXE8YZyp/GaPn9gPuI1oibOqnRLo/DSQqZ4avcPxekla02jYbQymBmW6GWCsgnz4JboXZZhP96OSnx+Q30LwFHzy/d95rkaA1x+UZ3qI3w8wnKyvZHy534PDzn2eu74+gyc9H99lxp6OCqbwML+t4OaU+F4emAMaRfEIyk7xK9EjfPUyMlDD91q+T8cMF2kNI8lORWAEMwO+OcOYG6hJY/4wFo0hS+cG1PP1KvkBgN9X8jlW81uREKGNXL7lt55vBs5haWfNCJYNYwU/13SOoG4Y9YHTzt+KNK4OjOJaflykhrFOlnwbzmBTEdpqv41S35zjmFebxk3FX8f2UbSdQQfhDPYS2ut8G9K45SjmODi3OTjfwL5j8JwK1BXXpbFfAPaH0wgPo49ZN3YGfLel0R/wmXI9jb5R3HkaqREMDuNQII17R/HA3uOYvc5zDo91+p6o9Izg0++eYg0ewUm8g0dZNpH9Rszm61roWIfL0YClbIN6HurX4Qb+vwFN2IhObILNFf8ImvEkY7yOrUxjO1NpwTC28Ulb6QhTmYeSD+R3hVm7NWz/APP5isMaHp3uegDzlHnfNc1q1rfYc6Gc3vcUiycPfPOImG/jmTSOnszZqMSB3cEUYoi7FKr5TYw7W7RW4yjtPexL47P5aB1YKvOMi/YtZixoNwu/91GRMdk6JXZ79mWUijlPiiEzNhTNttbww6E0XjnG2+w/X2ZXSuP141zO5fXkKIb51UFkh7uS9bWFNZy5v+nev+pq/CqOGGAvFuIW3ulip72V9X4bw9zBULezjvdhJ/a7Gp12uecDLNLQ+DFKQRr7J19OlbMAb+CEK9B59s5ivsf4KGeOYgafY67z5DklK8ewqCaz9PVjqHgb3xChas7iV4A0fjVQwzGRRcz5jV8eHbhZ3ln+NH7jLH4bYMf9nVH8Hu972sSV1qIP/TlXygimOHx6sAy9bOAIQ0TZCWIMl2DIOL/d6QhWjhLfkrkLN7N3SNzfjz2uLKtYFjFZpe8PR/HHHo6UzmI5x1n8GduRoybftjajv4bjbqg+nglVmpV1qj8/irm+v3TC6q8cD3G0oHlYhOJGx6oL0/ibcdDiCytY+r8fxT+dwb9LcJ7BzwhHsYAfPiZ2se3rPA5mpSdNxcc//pFkBcHixMCRfNs57OusOU3aCHnPkF6MvXU+012bVZOmilG6fJQWju1W0OLMNofvGMqGM7SkCHvdLLPOU+nhNHC14DuuSBVpWnYMi7PmdBZWpKmGXfEsrcqYttIj2YkNfOiUE4CitW2Qb66DWI4hDvS7ONAPsVXu5pV78ASn4zdwL97FffgOG+X7eAA/wIP4CR7CT/EwV5mHyINHyIsjNBOPOpasRMni4o30Ia5ix/z5z+D/EC9oYMPW0Cd5W2L8TQ4/LnAZE+FqNpgYbm4gTVfvzQkjZ0/TdW/lpfTH2ZxPTKDUn6sIP+Y9ydypwGlqOMYEnXiemTOmkz49w9Qg5mwdpQ1t56i5s+Ys3QSM0Nb22roz1FLElvXK044i1J6jjs7AWbqZCwZ1jtCtvLyPrXEcc9pY0TW1jnLDjnLF/5djP0LU7Wq2nr0aXP4W4GkugM/w7nOcop7nGvQCJ8wXGfYlhJhbGMfYa192tLcE0+bjI9RyqtRom0bNH2M+ijjMJXeSRt1SY3lkdCW+kuX1ODWQdVezsC5NKj8eXuE3HvVchAAnBkkNHNoUySClKXoyT8mvMtHXsIQepydcI13nptYKcfQVZyhRhGzUvJlzpQzDE44g01A0e2O21H+KqfNY6NLyM5gAlgr/NN2Zf+KTLtaneZXHQvfkeVipfKxhfjs0FfRQPvRZlu5wznFWu9DiKvXvwyu3NN09FiQZtbzLbcR7jnTceczgNvtJB+Az9FTGHamTnuanldDoGX476lxfcq6fda6fd65foC+hmN6gE/wn71+lk07TUUSd3PydKimjt+k0pVH5v1BLAQIUAwoAAAgAAAAAQQAAAAAAAAAAAAAAAAAJAAAAAAAAAAAAEADtQQAAAABNRVRBLUlORi9QSwECFAMUAAAICAAAAEEAB7jy50MAAABBAAAAFAAAAAAAAAAAAAAApIEnAAAATUVUQS1JTkYvTUFOSUZFU1QuTUZQSwECFAMKAAAIAAAAAEEAAAAAAAAAAAAAAAAABAAAAAAAAAAAABAA7UGcAAAAZGV2L1BLAQIUAwoAAAgAAAAAQQAAAAAAAAAAAAAAAAAKAAAAAAAAAAAAEADtQb4AAABkZXYvY3BnZW4vUEsBAhQDCgAACAAAAABBAAAAAAAAAAAAAAAAAA4AAAAAAAAAAAAQAO1B5gAAAGRldi9jcGdlbi90bHMvUEsBAhQDCgAACAAAAABBAAAAAAAAAAAAAAAAABEAAAAAAAAAAAAQAO1BEgEAAGRldi9jcGdlbi9jb21tb24vUEsBAhQDFAAACAgAAABBAM1XAjAXAgAAcAMAAB0AAAAAAAAAAAAAAKSBQQEAAGRldi9jcGdlbi9jb21tb24vQ2xpZW50LmNsYXNzUEsBAhQDFAAACAgAAABBAN3o4jCWCgAAkhYAAB8AAAAAAAAAAAAAAKSBkwMAAGRldi9jcGdlbi90bHMvQ3JlZGVudGlhbHMuY2xhc3NQSwECFAMUAAAICAAAAEEAQUloigQKAAA5FAAAGQAAAAAAAAAAAAAApIFmDgAAZGV2L2NwZ2VuL3Rscy9Ib3N0cy5jbGFzc1BLAQIUAxQAAAgIAAAAQQCCHg9UHRAAAHYhAAAdAAAAAAAAAAAAAACkgaEYAABkZXYvY3BnZW4vdGxzL0tleVN0b3Jlcy5jbGFzc1BLAQIUAxQAAAgIAAAAQQBRlVvbSgkAAA4SAAAXAAAAAAAAAAAAAACkgfkoAABkZXYvY3BnZW4vdGxzL1BlbS5jbGFzc1BLAQIUAxQAAAgIAAAAQQCdCCxm4QAAAEEBAAArAAAAAAAAAAAAAACkgXgyAABkZXYvY3BnZW4vdGxzL1JlbG9hZGluZ0VuZ2luZXMkRXhwaXJ5LmNsYXNzUEsBAhQDFAAACAgAAABBAI5pp7KKEAAAWiIAACQAAAAAAAAAAAAAAKSBojMAAGRldi9jcGdlbi90bHMvUmVsb2FkaW5nRW5naW5lcy5jbGFzc1BLBQYAAAAADQANAHgDAABuRAAAAAA=
+  cpgen.jar: jars/a94fedb77a3e0663.jar
+---
+# Source: cpgen/provisioning/configmap-program.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-provisioning-program
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: job
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/jar-sha256: d892b14cbab4039bd9af30b5c2bf1c501a5804e1d3ff245830eaf6f98a1c1c1b
+    cpgen.dev/jar-source: java/src/main/java/dev/cpgen/provision
+data: {}
+binaryData:
+  cpgen.jar: jars/d892b14cbab4039b.jar
+---
+# Source: cpgen/provisioning/configmap-shared.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-provisioning-shared
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: job
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/jar-sha256: "6ded4894fda2e3a0bb00ad8c2716d139f6be399279475ee1420b948ab5097b0e"
+    cpgen.dev/jar-source: java/src/main/java/dev/cpgen
+data: {}
+binaryData:
+  shared.jar: jars/6ded4894fda2e3a0.jar
+---
+# Source: cpgen/provisioning/configmap-state-0.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-provisioning-state-0
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: job
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+data:
+  state-0.json: |
+    {"format":2,"state":"5deb6756b71f8686","parts":1,"part":0,"settings":{"moveThrottle":52428800,"maxDeletions":5,"waitSeconds":600,"headStartSeconds":20,"repair":false,"record":{"topic":"__cpgen-provisioning-shop","leaseSeconds":30,"replicas":3},"logins":{"SCRAM-SHA-512":"/tmp/login-SCRAM-SHA-512.properties"}},
+    "topics":{
+    "refunds":{"config":{}}
+    },
+    "users":{
+    "User:web":{"scram":{"mechanism":"SCRAM-SHA-512","name":"web","passwordFile":"/etc/cpgen/logins/web/password"},"acls":[{"resource":"topic","name":"refunds","pattern":"literal","operations":["Write"],"host":"*","permission":"allow"}]}
+    }}
+---
+# Source: cpgen/provisioning/configmap.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-provisioning-config
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: job
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  client.properties: |
+    bootstrap.servers=shop-kafka-0.shop-kafka-headless.released.svc.cluster.local:9091,shop-kafka-1.shop-kafka-headless.released.svc.cluster.local:9091,shop-kafka-2.shop-kafka-headless.released.svc.cluster.local:9091
+    security.protocol=SSL
+    ssl.keystore.type=PEM
+    ssl.truststore.type=PEM
+    ssl.engine.factory.class=dev.cpgen.tls.ReloadingEngines
+  log4j2.properties: |
+    appender.stdout.type=Console
+    appender.stdout.name=STDOUT
+    appender.stdout.layout.type=PatternLayout
+    appender.stdout.layout.pattern=[%d] %p %m (%c)%n
+    rootLogger.level=INFO
+    rootLogger.appenderRef.stdout.ref=STDOUT
+    logger.0.name=org.apache.kafka
+    logger.0.level=OFF
+  login-SCRAM-SHA-512.properties: |
+    bootstrap.servers=shop-kafka-0.shop-kafka-headless.released.svc.cluster.local:9092,shop-kafka-1.shop-kafka-headless.released.svc.cluster.local:9092,shop-kafka-2.shop-kafka-headless.released.svc.cluster.local:9092
+    security.protocol=SASL_SSL
+    ssl.truststore.type=PEM
+    ssl.truststore.location=/etc/cpgen/logins/shop-kafka-tls/ca.crt
+  start.sh: |
+    #!/usr/bin/env bash
+    # Makes topics, users, connectors and schemas as the values want them. Its arguments are those of the program.
+    # SIGTERM must end the script while it is still the container's first process.
+    trap 'exit 143' TERM
+    set -eu
+    . /etc/cpgen/config/functions.sh
+
+    # login_properties FILE: prints the properties of a client where users log in. That listener may want a certificate too.
+    login_properties() {
+      local line
+      while IFS= read -r line; do
+        if [[ $line == ssl.truststore.password.file=* && -f ${line#*=} ]]; then
+          line=ssl.truststore.password=$(escaped "$(<"${line#*=}")")
+        fi
+        printf '%s\n' "$line"
+      done <"$1"
+      while IFS= read -r line; do
+        [[ $line != ssl.keystore.* ]] || printf '%s\n' "$line"
+      done </tmp/client.properties
+    }
+
+    # The watcher's container keeps this folder when it restarts.
+    rm -f /tmp/ready
+    configure client.properties
+    for file in "$config"/login-*.properties; do
+      [ ! -e "$file" ] || (umask 077 && login_properties "$file" >"/tmp/${file##*/}")
+    done
+    export CLASSPATH=/etc/cpgen/program/cpgen.jar
+    # The program mostly waits. The second compiler, and a GC thread for each core, would take the room beside its heap.
+    export KAFKA_OPTS="-XX:TieredStopAtLevel=1 -XX:ParallelGCThreads=2 ${KAFKA_OPTS:-}"
+    attach KAFKA
+    exec kafka-run-class dev.cpgen.Provision --state /etc/cpgen/state --client /tmp/client.properties "$@"
+  functions.sh: |
+    # Loads the shared file. Only pods of earlier releases lack it.
+    shared_scripts=/etc/cpgen/shared-scripts
+    if [ -e "${shared_scripts}/functions.sh" ]; then . $shared_scripts/functions.sh; return; fi
+    [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
+    echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
+    exit 1
+---
+# Source: cpgen/provisioning/configmap-agent.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-provisioning-tls-agent
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: job
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/jar-sha256: a94fedb77a3e06630b34800f04902e401e8e7c47d19961307d5631b6758657f4
+    cpgen.dev/jar-source: java/src/main/java/dev/cpgen/tls
+data: {}
+binaryData:
+  cpgen.jar: jars/a94fedb77a3e0663.jar
+---
+# Source: cpgen/provisioning-watcher/configmap-watcher.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-provisioning-watcher
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: watcher
+    cpgen.dev/platform: shop
+    cpgen.dev/cluster: watcher
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+data:
+  client.properties: |
+    bootstrap.servers=shop-kafka-0.shop-kafka-headless.released.svc.cluster.local:9091,shop-kafka-1.shop-kafka-headless.released.svc.cluster.local:9091,shop-kafka-2.shop-kafka-headless.released.svc.cluster.local:9091
+    security.protocol=SSL
+    ssl.keystore.type=PEM
+    ssl.truststore.type=PEM
+    ssl.engine.factory.class=dev.cpgen.tls.ReloadingEngines
+  log4j2.properties: |
+    appender.stdout.type=Console
+    appender.stdout.name=STDOUT
+    appender.stdout.layout.type=PatternLayout
+    appender.stdout.layout.pattern=[%d] %p %m (%c)%n
+    rootLogger.level=INFO
+    rootLogger.appenderRef.stdout.ref=STDOUT
+    logger.0.name=org.apache.kafka
+    logger.0.level=OFF
+  login-SCRAM-SHA-512.properties: |
+    bootstrap.servers=shop-kafka-0.shop-kafka-headless.released.svc.cluster.local:9092,shop-kafka-1.shop-kafka-headless.released.svc.cluster.local:9092,shop-kafka-2.shop-kafka-headless.released.svc.cluster.local:9092
+    security.protocol=SASL_SSL
+    ssl.truststore.type=PEM
+    ssl.truststore.location=/etc/cpgen/logins/shop-kafka-tls/ca.crt
+  start.sh: |
+    #!/usr/bin/env bash
+    # Makes topics, users, connectors and schemas as the values want them. Its arguments are those of the program.
+    # SIGTERM must end the script while it is still the container's first process.
+    trap 'exit 143' TERM
+    set -eu
+    . /etc/cpgen/config/functions.sh
+
+    # login_properties FILE: prints the properties of a client where users log in. That listener may want a certificate too.
+    login_properties() {
+      local line
+      while IFS= read -r line; do
+        if [[ $line == ssl.truststore.password.file=* && -f ${line#*=} ]]; then
+          line=ssl.truststore.password=$(escaped "$(<"${line#*=}")")
+        fi
+        printf '%s\n' "$line"
+      done <"$1"
+      while IFS= read -r line; do
+        [[ $line != ssl.keystore.* ]] || printf '%s\n' "$line"
+      done </tmp/client.properties
+    }
+
+    # The watcher's container keeps this folder when it restarts.
+    rm -f /tmp/ready
+    configure client.properties
+    for file in "$config"/login-*.properties; do
+      [ ! -e "$file" ] || (umask 077 && login_properties "$file" >"/tmp/${file##*/}")
+    done
+    export CLASSPATH=/etc/cpgen/program/cpgen.jar
+    # The program mostly waits. The second compiler, and a GC thread for each core, would take the room beside its heap.
+    export KAFKA_OPTS="-XX:TieredStopAtLevel=1 -XX:ParallelGCThreads=2 ${KAFKA_OPTS:-}"
+    attach KAFKA
+    exec kafka-run-class dev.cpgen.Provision --state /etc/cpgen/state --client /tmp/client.properties "$@"
+  functions.sh: |
+    # Loads the shared file. Only pods of earlier releases lack it.
+    shared_scripts=/etc/cpgen/shared-scripts
+    if [ -e "${shared_scripts}/functions.sh" ]; then . $shared_scripts/functions.sh; return; fi
+    [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
+    echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
+    exit 1
+  checksum: "6ce89c592613debe931ba3b40e3d16f3"
 ---
 # Source: cpgen/provisioning/configmap-index.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-provisioning-index
+  name: shop-provisioning-index
   namespace: released
   labels:
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/managed-by: cpgen
     app.kubernetes.io/name: provisioning
@@ -1887,16 +2089,17 @@ metadata:
 data:
   index.json: |
     {"format":1,"scopes":{
+    "":{"state":"5deb6756b71f8686","owns":[]}
     }}
 ---
 # Source: cpgen/rendered-values/configmap.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: spot-rendered-values
+  name: shop-rendered-values
   namespace: released
   labels:
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/managed-by: cpgen
     app.kubernetes.io/name: rendered-values
@@ -1906,10 +2109,8 @@ metadata:
 data:
   format: "1"
   values.yaml: |
-    name: spot
+    name: shop
     namespace: released
-    kubernetes:
-      mesh: linkerd
     security:
       mode: strict
       networkPolicies: true
@@ -1918,104 +2119,82 @@ data:
       networkPolicy:
         enabled: true
     kraft:
+      replicas: 1
       clusterId: eojffXEiJXlsuG6QB6v77w
       listeners:
         quorum:
           port: 9090
           tls:
-            secret: spot-node-tls
+            secret: shop-node-tls
             clientAuth: required
             reload: true
-            nodeSubject: CN=spot-node
+            nodeSubject: CN=shop-node
         controller: null
       listener: quorum
-      shutdownNoticeSeconds: 120
     kafka:
       listeners:
         replication:
           tls:
-            secret: spot-node-tls
+            secret: shop-node-tls
             clientAuth: required
             reload: true
-            nodeSubject: CN=spot-node
+            nodeSubject: CN=shop-node
         internal:
           tls:
-            secret: spot-kafka-tls
+            secret: shop-kafka-tls
             reload: true
           authentication:
             scramSha512:
-              secret: spot-logins
+              secret: shop-logins
               perComponent: true
-        external:
-          expose:
-            loadBalancer:
-              bootstrapIP: 203.0.113.9
-          tls:
-            secret: spot-kafka-tls
-            reload: true
-          authentication:
-            scramSha512: {}
       authorization: {}
-      brokers:
-        0:
-          advertise:
-            external:
-              loadBalancerIP: 203.0.113.10
-        1:
-          advertise:
-            external:
-              loadBalancerIP: 203.0.113.11
-        2:
-          advertise:
-            external:
-              loadBalancerIP: 203.0.113.12
-      rollout:
-        batch: 2
-      shutdownNoticeSeconds: 120
     schemaRegistry:
       enabled: false
       tls:
-        secret: spot-schema-registry-tls
+        secret: shop-schema-registry-tls
       authentication:
-        secret: spot-schema-registry-users
+        secret: shop-schema-registry-users
     connect:
       enabled: false
       tls:
-        secret: spot-connect-tls
+        secret: shop-connect-tls
       authentication:
-        secret: spot-connect-users
+        secret: shop-connect-users
     restProxy:
       enabled: false
       tls:
-        secret: spot-rest-proxy-tls
+        secret: shop-rest-proxy-tls
       authentication:
-        secret: spot-rest-proxy-users
+        secret: shop-rest-proxy-users
     ksql:
       enabled: false
       tls:
-        secret: spot-ksql-tls
+        secret: shop-ksql-tls
       authentication:
-        secret: spot-ksql-users
+        secret: shop-ksql-users
         clients: clients
     controlCenter:
       tls:
-        secret: spot-control-center-tls
+        secret: shop-control-center-tls
       authentication:
-        secret: spot-control-center-users
+        secret: shop-control-center-users
+    gitops:
+      runner:
+        tool: argocd
+        image: registry.example.com/cpgen:0.6.0-runner
   staged-settings.v1: |
     kafka.clientListener=a1aaebe5
-    kafka.config=78156152
-    kafka.listeners.external=6ecb543b
-    kafka.listeners.internal=4d4a83eb
-    kafka.listeners.replication=76f4c1db
-    kafka.storage=7ba27dcd
+    kafka.config=8cd268a7
+    kafka.listeners.internal=80b09afa
+    kafka.listeners.replication=aa717987
+    kafka.storage=a5aad8be
     kraft.clusterId=43ddcda0
-    kraft.config=81fca7c9
-    kraft.listener=4a366bd1
+    kraft.config=addbb971
+    kraft.listener=e9c494d0
     kraft.metadataVersion=0fc9e981
-    kraft.storage=8fd8362c
+    kraft.storage=3a66cd4b
     metadata=b3a8ee7d
-    nodes=97fce46b
+    nodes=1521738b
     security.issuer=a6336ae0
     version=2a121b08
 ---
@@ -2023,12 +2202,12 @@ data:
 apiVersion: v1
 kind: Service
 metadata:
-  name: spot-kraft
+  name: shop-kraft
   namespace: released
   labels:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -2037,7 +2216,7 @@ spec:
   selector:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
   ports:
   - name: quorum
     port: 9090
@@ -2052,12 +2231,12 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: spot-kraft-headless
+  name: shop-kraft-headless
   namespace: released
   labels:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -2068,7 +2247,7 @@ spec:
   selector:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
   ports:
   - name: quorum
     port: 9090
@@ -2083,126 +2262,16 @@ spec:
     protocol: TCP
     targetPort: jolokia
 ---
-# Source: cpgen/kafka/service-external-bootstrap.yaml
-apiVersion: v1
-kind: Service
-metadata:
-  name: spot-kafka-external-bootstrap
-  namespace: released
-  labels:
-    app.kubernetes.io/name: kafka
-    app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
-    app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
-    app.kubernetes.io/managed-by: cpgen
-spec:
-  type: LoadBalancer
-  loadBalancerIP: "203.0.113.9"
-  selector:
-    app.kubernetes.io/name: kafka
-    app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
-  ports:
-  - name: external
-    port: 9094
-    protocol: TCP
-    targetPort: external
----
-# Source: cpgen/kafka/service-external-0.yaml
-apiVersion: v1
-kind: Service
-metadata:
-  name: spot-kafka-external-0
-  namespace: released
-  labels:
-    app.kubernetes.io/name: kafka
-    app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
-    app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
-    app.kubernetes.io/managed-by: cpgen
-spec:
-  type: LoadBalancer
-  loadBalancerIP: "203.0.113.10"
-  publishNotReadyAddresses: true
-  selector:
-    app.kubernetes.io/name: kafka
-    app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
-    statefulset.kubernetes.io/pod-name: spot-kafka-0
-  ports:
-  - name: external
-    port: 9094
-    protocol: TCP
-    targetPort: external
----
-# Source: cpgen/kafka/service-external-1.yaml
-apiVersion: v1
-kind: Service
-metadata:
-  name: spot-kafka-external-1
-  namespace: released
-  labels:
-    app.kubernetes.io/name: kafka
-    app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
-    app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
-    app.kubernetes.io/managed-by: cpgen
-spec:
-  type: LoadBalancer
-  loadBalancerIP: "203.0.113.11"
-  publishNotReadyAddresses: true
-  selector:
-    app.kubernetes.io/name: kafka
-    app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
-    statefulset.kubernetes.io/pod-name: spot-kafka-1
-  ports:
-  - name: external
-    port: 9094
-    protocol: TCP
-    targetPort: external
----
-# Source: cpgen/kafka/service-external-2.yaml
-apiVersion: v1
-kind: Service
-metadata:
-  name: spot-kafka-external-2
-  namespace: released
-  labels:
-    app.kubernetes.io/name: kafka
-    app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
-    app.kubernetes.io/part-of: confluent-platform
-    app.kubernetes.io/version: "8.3.0"
-    app.kubernetes.io/managed-by: cpgen
-spec:
-  type: LoadBalancer
-  loadBalancerIP: "203.0.113.12"
-  publishNotReadyAddresses: true
-  selector:
-    app.kubernetes.io/name: kafka
-    app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
-    statefulset.kubernetes.io/pod-name: spot-kafka-2
-  ports:
-  - name: external
-    port: 9094
-    protocol: TCP
-    targetPort: external
----
 # Source: cpgen/kafka/service.yaml
 apiVersion: v1
 kind: Service
 metadata:
-  name: spot-kafka
+  name: shop-kafka
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -2211,7 +2280,7 @@ spec:
   selector:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
   ports:
   - name: replication
     port: 9091
@@ -2221,10 +2290,6 @@ spec:
     port: 9092
     protocol: TCP
     targetPort: internal
-  - name: external
-    port: 9094
-    protocol: TCP
-    targetPort: external
   - name: metrics
     port: 9404
     protocol: TCP
@@ -2234,12 +2299,12 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: spot-kafka-headless
+  name: shop-kafka-headless
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
@@ -2250,7 +2315,7 @@ spec:
   selector:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
   ports:
   - name: replication
     port: 9091
@@ -2260,10 +2325,6 @@ spec:
     port: 9092
     protocol: TCP
     targetPort: internal
-  - name: external
-    port: 9094
-    protocol: TCP
-    targetPort: external
   - name: metrics
     port: 9404
     protocol: TCP
@@ -2273,24 +2334,232 @@ spec:
     protocol: TCP
     targetPort: jolokia
 ---
+# Source: cpgen/provisioning-watcher/deployment.yaml
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop-provisioning-watcher
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: watcher
+    cpgen.dev/platform: shop
+    cpgen.dev/cluster: watcher
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+spec:
+  replicas: 1
+  strategy:
+    type: Recreate
+  minReadySeconds: 5
+  revisionHistoryLimit: 5
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: provisioning
+      app.kubernetes.io/component: watcher
+      cpgen.dev/platform: shop
+      cpgen.dev/cluster: watcher
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: provisioning
+        app.kubernetes.io/component: watcher
+        cpgen.dev/platform: shop
+        cpgen.dev/cluster: watcher
+        app.kubernetes.io/part-of: confluent-platform
+      annotations:
+        kubectl.kubernetes.io/default-container: provisioning
+        cpgen.dev/config-checksum: "6ce89c592613debe931ba3b40e3d16f3"
+    spec:
+      serviceAccountName: shop-provisioning
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        runAsGroup: 1000
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/name: provisioning
+                  app.kubernetes.io/component: watcher
+                  cpgen.dev/platform: shop
+                  cpgen.dev/cluster: watcher
+              topologyKey: kubernetes.io/hostname
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: provisioning
+            app.kubernetes.io/component: watcher
+            cpgen.dev/platform: shop
+            cpgen.dev/cluster: watcher
+      containers:
+      - name: provisioning
+        image: confluentinc/cp-kafka:8.3.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /etc/cpgen/config/start.sh
+        args:
+        - "--watch"
+        - /tmp/ready
+        env:
+        - name: LOG_DIR
+          value: /tmp
+        - name: CPGEN_HEAP_OPTS
+          value: "-Xms192m -Xmx192m"
+        - name: KAFKA_OPTS
+          value: "-XX:+ExitOnOutOfMemoryError"
+        - name: CPGEN_STORES
+          value: ""
+        - name: HOSTNAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: CPGEN_CONFIG_CHECKSUM
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.annotations['cpgen.dev/config-checksum']"
+        readinessProbe:
+          exec:
+            command:
+            - test
+            - "-e"
+            - /tmp/ready
+          periodSeconds: 2
+          timeoutSeconds: 5
+          failureThreshold: 1
+        resources:
+          requests:
+            cpu: "100m"
+            memory: "512Mi"
+          limits:
+            memory: "512Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - name: program
+          mountPath: /etc/cpgen/program
+          readOnly: true
+        - name: logins
+          mountPath: /etc/cpgen/logins
+          readOnly: true
+        - name: state
+          mountPath: /etc/cpgen/state
+          readOnly: true
+        - name: tmp
+          mountPath: /tmp
+        - name: config
+          mountPath: /etc/cpgen/config
+          readOnly: true
+        - name: secrets
+          mountPath: /etc/cpgen/secrets
+          readOnly: true
+        - name: tls-agent
+          mountPath: /etc/cpgen/tls-agent
+          readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
+      volumes:
+      - name: program
+        projected:
+          sources:
+          - configMap:
+              name: shop-provisioning-program
+          - configMap:
+              name: shop-provisioning-shared
+      - name: logins
+        projected:
+          sources:
+          - secret:
+              name: shop-kafka-tls
+              items:
+              - key: ca.crt
+                path: shop-kafka-tls/ca.crt
+              optional: true
+          - secret:
+              name: web
+              items:
+              - key: password
+                path: web/password
+              optional: true
+      - name: state
+        projected:
+          sources:
+          - configMap:
+              name: shop-provisioning-index
+          - configMap:
+              name: shop-provisioning-state-0
+              items:
+              - key: state-0.json
+                path: _platform/state-0.json
+      - name: tmp
+        emptyDir: {}
+      - name: config
+        configMap:
+          name: shop-provisioning-watcher
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: shop-node-tls
+              items:
+              - key: tls.crt
+                path: shop-node-tls/tls.crt/ssl.keystore.certificate.chain
+          - secret:
+              name: shop-node-tls
+              items:
+              - key: tls.key
+                path: shop-node-tls/tls.key/ssl.keystore.key
+          - secret:
+              name: shop-node-tls
+              items:
+              - key: ca.crt
+                path: shop-node-tls/ca.crt/ssl.truststore.location
+      - name: tls-agent
+        configMap:
+          name: shop-provisioning-tls-agent
+      - name: shared-scripts
+        configMap:
+          name: shop-shared-scripts
+          optional: true
+---
 # Source: cpgen/kraft/statefulset.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: spot-kraft
+  name: shop-kraft
   namespace: released
   labels:
     app.kubernetes.io/name: kraft
     app.kubernetes.io/component: controller
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
   annotations:
-    cpgen.dev/size: "6c62c278"
+    cpgen.dev/size: "9e66f7eb"
 spec:
-  replicas: 3
-  serviceName: spot-kraft-headless
+  replicas: 1
+  serviceName: shop-kraft-headless
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -2305,24 +2574,21 @@ spec:
     matchLabels:
       app.kubernetes.io/name: kraft
       app.kubernetes.io/component: controller
-      cpgen.dev/platform: spot
+      cpgen.dev/platform: shop
   template:
     metadata:
       labels:
         app.kubernetes.io/name: kraft
         app.kubernetes.io/component: controller
-        cpgen.dev/platform: spot
+        cpgen.dev/platform: shop
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
-        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        config.linkerd.io/opaque-ports: "9090,7777"
-        cpgen.dev/config-checksum: "4b309119b4cc64bf7aafd0ee2ce5cd29"
+        cpgen.dev/config-checksum: a09b8a2de17159b14d5356a154c6467a
     spec:
-      serviceAccountName: spot-kraft
+      serviceAccountName: shop-kraft
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 120
@@ -2341,7 +2607,7 @@ spec:
               matchLabels:
                 app.kubernetes.io/name: kraft
                 app.kubernetes.io/component: controller
-                cpgen.dev/platform: spot
+                cpgen.dev/platform: shop
             topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
       - maxSkew: 1
@@ -2351,7 +2617,7 @@ spec:
           matchLabels:
             app.kubernetes.io/name: kraft
             app.kubernetes.io/component: controller
-            cpgen.dev/platform: spot
+            cpgen.dev/platform: shop
       containers:
       - name: kraft
         image: confluentinc/cp-kafka:8.3.0
@@ -2393,14 +2659,11 @@ spec:
           containerPort: 7777
           protocol: TCP
         startupProbe:
-          failureThreshold: 60
+          tcpSocket:
+            port: 9090
           periodSeconds: 10
           timeoutSeconds: 5
-          exec:
-            command:
-            - bash
-            - "-c"
-            - ": <>/dev/tcp/127.0.0.1/9090 || : <>/dev/tcp/$HOSTNAME/9090"
+          failureThreshold: 60
         readinessProbe:
           exec:
             command:
@@ -2411,14 +2674,11 @@ spec:
           timeoutSeconds: 5
           failureThreshold: 3
         livenessProbe:
-          failureThreshold: 6
+          tcpSocket:
+            port: 9090
           periodSeconds: 15
           timeoutSeconds: 5
-          exec:
-            command:
-            - bash
-            - "-c"
-            - ": <>/dev/tcp/127.0.0.1/9090 || : <>/dev/tcp/$HOSTNAME/9090"
+          failureThreshold: 6
         lifecycle:
           preStop:
             exec:
@@ -2465,37 +2725,37 @@ spec:
         emptyDir: {}
       - name: config
         configMap:
-          name: spot-kraft-config
+          name: shop-kraft-config
       - name: live
         configMap:
-          name: spot-kraft-live
+          name: shop-kraft-live
       - name: exporter
         configMap:
-          name: spot-kraft-exporter
+          name: shop-kraft-exporter
       - name: secrets
         projected:
           sources:
           - secret:
-              name: spot-node-tls
+              name: shop-node-tls
               items:
               - key: tls.crt
-                path: spot-node-tls/tls.crt/listener.name.quorum.ssl.keystore.certificate.chain
+                path: shop-node-tls/tls.crt/listener.name.quorum.ssl.keystore.certificate.chain
           - secret:
-              name: spot-node-tls
+              name: shop-node-tls
               items:
               - key: tls.key
-                path: spot-node-tls/tls.key/listener.name.quorum.ssl.keystore.key
+                path: shop-node-tls/tls.key/listener.name.quorum.ssl.keystore.key
           - secret:
-              name: spot-node-tls
+              name: shop-node-tls
               items:
               - key: ca.crt
-                path: spot-node-tls/ca.crt/listener.name.quorum.ssl.truststore.location
+                path: shop-node-tls/ca.crt/listener.name.quorum.ssl.truststore.location
       - name: tls-agent
         configMap:
-          name: spot-kraft-tls-agent
+          name: shop-kraft-tls-agent
       - name: shared-scripts
         configMap:
-          name: spot-shared-scripts
+          name: shop-shared-scripts
           optional: true
   volumeClaimTemplates:
   - apiVersion: v1
@@ -2505,7 +2765,7 @@ spec:
       labels:
         app.kubernetes.io/name: kraft
         app.kubernetes.io/component: controller
-        cpgen.dev/platform: spot
+        cpgen.dev/platform: shop
     spec:
       accessModes:
       - ReadWriteOnce
@@ -2517,21 +2777,20 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: spot-kafka
+  name: shop-kafka
   namespace: released
   labels:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/component: broker
-    cpgen.dev/platform: spot
+    cpgen.dev/platform: shop
     app.kubernetes.io/part-of: confluent-platform
     app.kubernetes.io/version: "8.3.0"
     app.kubernetes.io/managed-by: cpgen
   annotations:
-    cpgen.dev/roll-batch: "2"
-    cpgen.dev/size: "5ca37336"
+    cpgen.dev/size: "9811db16"
 spec:
   replicas: 3
-  serviceName: spot-kafka-headless
+  serviceName: shop-kafka-headless
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -2546,24 +2805,21 @@ spec:
     matchLabels:
       app.kubernetes.io/name: kafka
       app.kubernetes.io/component: broker
-      cpgen.dev/platform: spot
+      cpgen.dev/platform: shop
   template:
     metadata:
       labels:
         app.kubernetes.io/name: kafka
         app.kubernetes.io/component: broker
-        cpgen.dev/platform: spot
+        cpgen.dev/platform: shop
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
-        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        config.linkerd.io/opaque-ports: "9091,9092,9094,7777"
-        cpgen.dev/config-checksum: bbd8d0a89d1628f2af5fcbd1c93d2546
+        cpgen.dev/config-checksum: "869fcfd6e1b190bcf8f8b590f3561933"
     spec:
-      serviceAccountName: spot-kafka
+      serviceAccountName: shop-kafka
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 600
@@ -2582,7 +2838,7 @@ spec:
               matchLabels:
                 app.kubernetes.io/name: kafka
                 app.kubernetes.io/component: broker
-                cpgen.dev/platform: spot
+                cpgen.dev/platform: shop
             topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
       - maxSkew: 1
@@ -2592,7 +2848,7 @@ spec:
           matchLabels:
             app.kubernetes.io/name: kafka
             app.kubernetes.io/component: broker
-            cpgen.dev/platform: spot
+            cpgen.dev/platform: shop
       containers:
       - name: kafka
         image: confluentinc/cp-kafka:8.3.0
@@ -2614,7 +2870,7 @@ spec:
         - name: CPGEN_CLUSTER_ID
           value: eojffXEiJXlsuG6QB6v77w
         - name: CPGEN_WAIT_CONTROLLERS
-          value: "2"
+          value: "1"
         - name: CPGEN_ZONE
           valueFrom:
             fieldRef:
@@ -2640,9 +2896,6 @@ spec:
         - name: internal
           containerPort: 9092
           protocol: TCP
-        - name: external
-          containerPort: 9094
-          protocol: TCP
         - name: metrics
           containerPort: 9404
           protocol: TCP
@@ -2650,14 +2903,11 @@ spec:
           containerPort: 7777
           protocol: TCP
         startupProbe:
-          failureThreshold: 302400
+          tcpSocket:
+            port: 9092
           periodSeconds: 2
           timeoutSeconds: 2
-          exec:
-            command:
-            - bash
-            - "-c"
-            - ": <>/dev/tcp/127.0.0.1/9092 || : <>/dev/tcp/$HOSTNAME/9092"
+          failureThreshold: 302400
         readinessProbe:
           exec:
             command:
@@ -2667,14 +2917,11 @@ spec:
           timeoutSeconds: 10
           failureThreshold: 3
         livenessProbe:
-          failureThreshold: 8
+          tcpSocket:
+            port: 9092
           periodSeconds: 15
           timeoutSeconds: 10
-          exec:
-            command:
-            - bash
-            - "-c"
-            - ": <>/dev/tcp/127.0.0.1/9092 || : <>/dev/tcp/$HOSTNAME/9092"
+          failureThreshold: 8
         lifecycle:
           preStop:
             exec:
@@ -2721,82 +2968,67 @@ spec:
         emptyDir: {}
       - name: config
         configMap:
-          name: spot-kafka-config
+          name: shop-kafka-config
       - name: live
         configMap:
-          name: spot-kafka-live
+          name: shop-kafka-live
       - name: exporter
         configMap:
-          name: spot-kafka-exporter
+          name: shop-kafka-exporter
       - name: secrets
         projected:
           sources:
           - secret:
-              name: spot-node-tls
+              name: shop-node-tls
               items:
               - key: tls.crt
-                path: spot-node-tls/tls.crt/listener.name.replication.ssl.keystore.certificate.chain
+                path: shop-node-tls/tls.crt/listener.name.replication.ssl.keystore.certificate.chain
           - secret:
-              name: spot-node-tls
+              name: shop-node-tls
               items:
               - key: tls.key
-                path: spot-node-tls/tls.key/listener.name.replication.ssl.keystore.key
+                path: shop-node-tls/tls.key/listener.name.replication.ssl.keystore.key
           - secret:
-              name: spot-node-tls
+              name: shop-node-tls
               items:
               - key: ca.crt
-                path: spot-node-tls/ca.crt/listener.name.replication.ssl.truststore.location
+                path: shop-node-tls/ca.crt/listener.name.replication.ssl.truststore.location
           - secret:
-              name: spot-kafka-tls
+              name: shop-kafka-tls
               items:
               - key: tls.crt
-                path: spot-kafka-tls/tls.crt/listener.name.internal.ssl.keystore.certificate.chain
+                path: shop-kafka-tls/tls.crt/listener.name.internal.ssl.keystore.certificate.chain
           - secret:
-              name: spot-kafka-tls
+              name: shop-kafka-tls
               items:
               - key: tls.key
-                path: spot-kafka-tls/tls.key/listener.name.internal.ssl.keystore.key
+                path: shop-kafka-tls/tls.key/listener.name.internal.ssl.keystore.key
           - secret:
-              name: spot-kafka-tls
+              name: shop-kafka-tls
               items:
               - key: tls.crt
-                path: spot-kafka-tls/tls.crt/listener.name.internal.ssl.truststore.location
+                path: shop-kafka-tls/tls.crt/listener.name.internal.ssl.truststore.location
           - secret:
-              name: spot-kafka-tls
+              name: shop-node-tls
               items:
               - key: tls.crt
-                path: spot-kafka-tls/tls.crt/listener.name.external.ssl.keystore.certificate.chain
+                path: shop-node-tls/tls.crt/listener.name.quorum.ssl.keystore.certificate.chain
           - secret:
-              name: spot-kafka-tls
+              name: shop-node-tls
               items:
               - key: tls.key
-                path: spot-kafka-tls/tls.key/listener.name.external.ssl.keystore.key
+                path: shop-node-tls/tls.key/listener.name.quorum.ssl.keystore.key
           - secret:
-              name: spot-kafka-tls
-              items:
-              - key: tls.crt
-                path: spot-kafka-tls/tls.crt/listener.name.external.ssl.truststore.location
-          - secret:
-              name: spot-node-tls
-              items:
-              - key: tls.crt
-                path: spot-node-tls/tls.crt/listener.name.quorum.ssl.keystore.certificate.chain
-          - secret:
-              name: spot-node-tls
-              items:
-              - key: tls.key
-                path: spot-node-tls/tls.key/listener.name.quorum.ssl.keystore.key
-          - secret:
-              name: spot-node-tls
+              name: shop-node-tls
               items:
               - key: ca.crt
-                path: spot-node-tls/ca.crt/listener.name.quorum.ssl.truststore.location
+                path: shop-node-tls/ca.crt/listener.name.quorum.ssl.truststore.location
       - name: tls-agent
         configMap:
-          name: spot-kafka-tls-agent
+          name: shop-kafka-tls-agent
       - name: shared-scripts
         configMap:
-          name: spot-shared-scripts
+          name: shop-shared-scripts
           optional: true
   volumeClaimTemplates:
   - apiVersion: v1
@@ -2806,10 +3038,741 @@ spec:
       labels:
         app.kubernetes.io/name: kafka
         app.kubernetes.io/component: broker
-        cpgen.dev/platform: spot
+        cpgen.dev/platform: shop
     spec:
       accessModes:
       - ReadWriteOnce
       resources:
         requests:
           storage: "100Gi"
+---
+# Source: cpgen/provisioning/job.yaml
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: shop-provisioning-d09af2e192
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: job
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+  annotations:
+    cpgen.dev/run: on-change
+    argocd.argoproj.io/hook: Sync
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
+spec:
+  backoffLimit: 6
+  ttlSecondsAfterFinished: 86400
+  activeDeadlineSeconds: 7200
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: provisioning
+        app.kubernetes.io/component: job
+        cpgen.dev/platform: shop
+        app.kubernetes.io/part-of: confluent-platform
+      annotations:
+        kubectl.kubernetes.io/default-container: provisioning
+        cpgen.dev/config-checksum: a833dd5211d90967166a8f986905bf9f
+    spec:
+      serviceAccountName: shop-provisioning
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      restartPolicy: Never
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        runAsGroup: 1000
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/name: provisioning
+                  app.kubernetes.io/component: job
+                  cpgen.dev/platform: shop
+              topologyKey: kubernetes.io/hostname
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: provisioning
+            app.kubernetes.io/component: job
+            cpgen.dev/platform: shop
+      containers:
+      - name: provisioning
+        image: confluentinc/cp-kafka:8.3.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /etc/cpgen/config/start.sh
+        env:
+        - name: LOG_DIR
+          value: /tmp
+        - name: CPGEN_HEAP_OPTS
+          value: "-Xms358m -Xmx358m"
+        - name: KAFKA_OPTS
+          value: "-XX:+ExitOnOutOfMemoryError"
+        - name: CPGEN_REVISION
+          value: "5deb6756b71f8686"
+        - name: CPGEN_SECRET_KEYS
+          value: shop-node-tls/ca.crt shop-node-tls/tls.crt shop-node-tls/tls.key
+        resources:
+          requests:
+            cpu: "100m"
+            memory: "512Mi"
+          limits:
+            memory: "512Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - name: program
+          mountPath: /etc/cpgen/program
+          readOnly: true
+        - name: logins
+          mountPath: /etc/cpgen/logins
+          readOnly: true
+        - name: state
+          mountPath: /etc/cpgen/state
+          readOnly: true
+        - name: tmp
+          mountPath: /tmp
+        - name: config
+          mountPath: /etc/cpgen/config
+          readOnly: true
+        - name: secrets
+          mountPath: /etc/cpgen/secrets
+          readOnly: true
+        - name: tls-agent
+          mountPath: /etc/cpgen/tls-agent
+          readOnly: true
+        - name: shared-scripts
+          mountPath: /etc/cpgen/shared-scripts
+          readOnly: true
+      volumes:
+      - name: program
+        projected:
+          sources:
+          - configMap:
+              name: shop-provisioning-program
+          - configMap:
+              name: shop-provisioning-shared
+      - name: logins
+        projected:
+          sources:
+          - secret:
+              name: shop-kafka-tls
+              items:
+              - key: ca.crt
+                path: shop-kafka-tls/ca.crt
+              optional: true
+          - secret:
+              name: web
+              items:
+              - key: password
+                path: web/password
+              optional: true
+      - name: state
+        projected:
+          sources:
+          - configMap:
+              name: shop-provisioning-state-0
+              optional: false
+          - configMap:
+              name: shop-provisioning-index
+      - name: tmp
+        emptyDir: {}
+      - name: config
+        configMap:
+          name: shop-provisioning-config
+      - name: secrets
+        projected:
+          sources:
+          - secret:
+              name: shop-node-tls
+              items:
+              - key: tls.crt
+                path: shop-node-tls/tls.crt/ssl.keystore.certificate.chain
+              optional: true
+          - secret:
+              name: shop-node-tls
+              items:
+              - key: tls.key
+                path: shop-node-tls/tls.key/ssl.keystore.key
+              optional: true
+          - secret:
+              name: shop-node-tls
+              items:
+              - key: ca.crt
+                path: shop-node-tls/ca.crt/ssl.truststore.location
+              optional: true
+      - name: tls-agent
+        configMap:
+          name: shop-provisioning-tls-agent
+      - name: shared-scripts
+        configMap:
+          name: shop-shared-scripts
+          optional: true
+---
+# Source: cpgen/provisioning/cronjob.yaml
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: shop-provisioning
+  namespace: released
+  labels:
+    app.kubernetes.io/name: provisioning
+    app.kubernetes.io/component: job
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "8.3.0"
+    app.kubernetes.io/managed-by: cpgen
+spec:
+  schedule: "0 0 * * *"
+  suspend: true
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    metadata:
+      labels:
+        app.kubernetes.io/name: provisioning-report
+        app.kubernetes.io/component: job
+        cpgen.dev/platform: shop
+        app.kubernetes.io/part-of: confluent-platform
+    spec:
+      backoffLimit: 0
+      ttlSecondsAfterFinished: 86400
+      activeDeadlineSeconds: 7200
+      template:
+        metadata:
+          labels:
+            app.kubernetes.io/name: provisioning
+            app.kubernetes.io/component: job
+            cpgen.dev/platform: shop
+            app.kubernetes.io/part-of: confluent-platform
+          annotations:
+            kubectl.kubernetes.io/default-container: provisioning
+        spec:
+          serviceAccountName: shop-provisioning
+          automountServiceAccountToken: false
+          enableServiceLinks: false
+          restartPolicy: Never
+          terminationGracePeriodSeconds: 30
+          securityContext:
+            runAsNonRoot: true
+            runAsUser: 1000
+            runAsGroup: 1000
+            fsGroup: 1000
+            fsGroupChangePolicy: OnRootMismatch
+            seccompProfile:
+              type: RuntimeDefault
+          affinity:
+            podAntiAffinity:
+              preferredDuringSchedulingIgnoredDuringExecution:
+              - weight: 100
+                podAffinityTerm:
+                  labelSelector:
+                    matchLabels:
+                      app.kubernetes.io/name: provisioning
+                      app.kubernetes.io/component: job
+                      cpgen.dev/platform: shop
+                  topologyKey: kubernetes.io/hostname
+          topologySpreadConstraints:
+          - maxSkew: 1
+            topologyKey: topology.kubernetes.io/zone
+            whenUnsatisfiable: ScheduleAnyway
+            labelSelector:
+              matchLabels:
+                app.kubernetes.io/name: provisioning
+                app.kubernetes.io/component: job
+                cpgen.dev/platform: shop
+          containers:
+          - name: provisioning
+            image: confluentinc/cp-kafka:8.3.0
+            imagePullPolicy: IfNotPresent
+            command:
+            - bash
+            - /etc/cpgen/config/start.sh
+            args:
+            - "--report"
+            env:
+            - name: LOG_DIR
+              value: /tmp
+            - name: CPGEN_HEAP_OPTS
+              value: "-Xms358m -Xmx358m"
+            - name: KAFKA_OPTS
+              value: "-XX:+ExitOnOutOfMemoryError"
+            - name: CPGEN_REVISION
+              value: "5deb6756b71f8686"
+            - name: CPGEN_SECRET_KEYS
+              value: shop-node-tls/ca.crt shop-node-tls/tls.crt shop-node-tls/tls.key
+            resources:
+              requests:
+                cpu: "100m"
+                memory: "512Mi"
+              limits:
+                memory: "512Mi"
+            securityContext:
+              allowPrivilegeEscalation: false
+              capabilities:
+                drop:
+                - ALL
+              readOnlyRootFilesystem: true
+            volumeMounts:
+            - name: program
+              mountPath: /etc/cpgen/program
+              readOnly: true
+            - name: logins
+              mountPath: /etc/cpgen/logins
+              readOnly: true
+            - name: state
+              mountPath: /etc/cpgen/state
+              readOnly: true
+            - name: tmp
+              mountPath: /tmp
+            - name: config
+              mountPath: /etc/cpgen/config
+              readOnly: true
+            - name: secrets
+              mountPath: /etc/cpgen/secrets
+              readOnly: true
+            - name: tls-agent
+              mountPath: /etc/cpgen/tls-agent
+              readOnly: true
+            - name: shared-scripts
+              mountPath: /etc/cpgen/shared-scripts
+              readOnly: true
+          volumes:
+          - name: program
+            projected:
+              sources:
+              - configMap:
+                  name: shop-provisioning-program
+              - configMap:
+                  name: shop-provisioning-shared
+          - name: logins
+            projected:
+              sources:
+              - secret:
+                  name: shop-kafka-tls
+                  items:
+                  - key: ca.crt
+                    path: shop-kafka-tls/ca.crt
+                  optional: true
+              - secret:
+                  name: web
+                  items:
+                  - key: password
+                    path: web/password
+                  optional: true
+          - name: state
+            projected:
+              sources:
+              - configMap:
+                  name: shop-provisioning-state-0
+                  optional: false
+              - configMap:
+                  name: shop-provisioning-index
+          - name: tmp
+            emptyDir: {}
+          - name: config
+            configMap:
+              name: shop-provisioning-config
+          - name: secrets
+            projected:
+              sources:
+              - secret:
+                  name: shop-node-tls
+                  items:
+                  - key: tls.crt
+                    path: shop-node-tls/tls.crt/ssl.keystore.certificate.chain
+                  optional: true
+              - secret:
+                  name: shop-node-tls
+                  items:
+                  - key: tls.key
+                    path: shop-node-tls/tls.key/ssl.keystore.key
+                  optional: true
+              - secret:
+                  name: shop-node-tls
+                  items:
+                  - key: ca.crt
+                    path: shop-node-tls/ca.crt/ssl.truststore.location
+                  optional: true
+          - name: tls-agent
+            configMap:
+              name: shop-provisioning-tls-agent
+          - name: shared-scripts
+            configMap:
+              name: shop-shared-scripts
+              optional: true
+---
+# Source: cpgen/runner/serviceaccount.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: shop-runner
+  namespace: released
+  labels:
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/managed-by: cpgen
+    app.kubernetes.io/name: runner
+  annotations:
+    argocd.argoproj.io/hook: PreSync
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
+    argocd.argoproj.io/sync-wave: "-1"
+automountServiceAccountToken: false
+---
+# Source: cpgen/runner/configmap.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-runner
+  namespace: released
+  labels:
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/managed-by: cpgen
+    app.kubernetes.io/name: runner
+  annotations:
+    argocd.argoproj.io/hook: PreSync
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
+    argocd.argoproj.io/sync-wave: "-1"
+    argocd.argoproj.io/sync-options: ServerSideApply=true
+data:
+  format: "1"
+  version: "0.6.0"
+  id: "59fc7e3cc2"
+binaryData:
+  parcel: "7Vzbcts4Ev0VFR+3Yq98j1W1D44TezMVxx4n2Z2q8dYWREISIxBgQFK248q/7+kGQFEXr52xPNHMMC8RQaDR6Ns5BEjfRaUxKupFwg5NnEQvoolQlSyi3l00MDYTZdTbmjZGWmSy1ylGJr/S9LvIRYwGK5UUhUyudK5ESQN7V7rTmUhbpEb3Oi83dza7V7qQcWXT8pZvZiYhUaVN4/JKj60YlNxuZa7SWBS9zhZdxqoqSmnfJr2ONJ8Hg1/epD/9oorqdP/nV/uTg4NriI1HMhOXcphCmhMutegriTEDoQp5pWOjtYzdBPP3rCzKC2tulo8cF1/U0hulydO48CoPKp1A47tvV7oqsGpuvpZ9/r/TEVU5krrEskqyh2vsdIrYiuzDSOxtbddtaJWxlWWPhk8bx/K218lFUVwbCzOz0Fi5eejfRof1IVewLtORJpeWp512dgP+DVdgHXTRT3WS6mHdoeFa1mKYQrpfawVLWt+TgqfXcbHjWtJMDDkgnDM25Y3IciU3Y5P9Pc6HUve6m/ub3Q0n5koj4hI5EJUqOebGVV9aLUsXgT5+EHdbmzsH6OqDIerpSqn68rXJREq9/PWmMrFQ6I5FjFzfby+iEJkkWCYpWYSGmCyrNGKSu5ciEaUI4hGGEjFbS+C1sWJheRCAcTluf2Cn4eav/3ENFwbDqcPbwXuD+JIFAiCClJAEJCctimq6HHlTWvGeTO/ExOJUwkjsPE5DBJ75aLFGjIUkKaxKkRoshPRCG2yHCBnz7CkJKm0lX0Bhl2g/GWXGKVZIzejetD0MFMuMtPT65DY1pOmxQtyFRkgylY1JtLeSGQ4RO9NF5MY2fKREX6q6s9DalC4a61lM8m6mDxqOFrtJPWl0gLnZiMdGlzBbHRC4RChIu/Q+1vvVmLGUyAiOApfRwUZ1tDlZ7G3n7NwUSIDg7lJgsfQjSREOkB2RW0PZino78DF6+9EuoO6iIv2K62ire5pyIDdMKkr4pl8h6GcsXaCoxhDkHBvsSL9nrMgNMRxSnKGiYopLKRLO7XMdS8wlc5RHhBHKPJcuEmawhLXSiSxolDIVxTbsh6iXQzL4JVoRXp9yGJJG5sKWPnm7HApnQsPULm6jCwGZSipOtFFVJuZaI/2QyIgIg7q4JIzJw18Aby4L4ryCnO29bkYyVJqlrj2TmYuALRiL1B1JkQdpnyfZee7Xzplr9CAlE6Of+31iTVbXCLZdSJu7SMkJNEaleH9yjhXSnTqfAwhHHMZ8c/dzHc7TZFuIZroR9Q53u7tYbKVCvrpCGPL8LhoZXjebILUYTjmiGetzQIm0rk3DjR9mfF8aFXDFrVkMBikX0nqeZeUjt6bvjF6U8GQFEy6oTmJSoV5LJW5rt5GzJSRS6ruWPSiRZhIh02waiFRVVn4cwcMjoyB0H0NHQifQt9bNIh5RJ0iv3zr9FpoeNT/qwfz0Kp2gsj9p9kevfn528p20WarZeacWwXAxJ3sb86EDJe1UB5oxSQtbcaC/qpKh5Aia0z8TN5+0mEAPasawOVBi3JsbM0ByUBA9VFIaUOEvZ4CC2kC+Jsh2Tqv7RU07HsWxqVwqEOlxhX1h4oz6fAR0oOqEGsqAxDCsJ5TdLgsmRlUM4KxMmshYhFQmzx4HgJouYQGqUI8qfVS8N/rSGFx7BKe2T9CaIq8LB3HDqTWUQq5lsPTyGO4fypqOnLPUs7RAWYlHWGwhYYIsBwMepOSwu6i8zblmY82IsNeOInDNux9f70BOlLm+sOkEUobyTQEK5pkLW4zoTC76qUJ4uwKQWANdf42O3r2LyPWUk+da3ZJ+JxBS3ILMwaxMVXCfHxGWRM/TcPtLZWyFWageAScaNPBfNfskykC1F5yPCBlrT6YgxJoynSAJTMrV3u4hlQgOQbIyaj9Ng2enDSqnG3SHVq2MqNcSg9Dp8giPC7M1metv1f+MAowbx+//UYuBX7igONVw06tBdb4CwvhAo65vKY3xXJdaWv3h4WGXYnRKVab8d92ogUPB00pYWOoeqDvAP4qiPwaL2G5ZxHqwiEfDeEsjVkIjqLGlES2N+HE0QgzGDHHP9/gPDOI9nKhv4WwbwaGL+DsHvsiJcZcrWkDedYLe19AOEpylZniQX7hzUYP6YLuKcIW2z5ATmO+C7ziFifK8gmMxbU2fAGOoNvWaEHNAan8BqnTZvA6bwhc1IED4ibHXTBB8dXx+5gVzzmzs1lOnCGeryY4Ni2yvp0U4H5aYZMnqMHS6Y70oCayC+CaDzDFqARgAlUSXeBRLbJZXnBPvpoS1GUHBD43btS2dPiADX4M6VPmaJNelW10TTcgCgNOYM4/rK0hHjm3Q4S2DACcv2OEpEcP7CBBxyxfREHD7KT8aQJ85HkgYOcW9l0wpjfpns3Vnn4pprOD/AHoBAqzsO8/PzO/LHR1uJGBevviMrClLvtrrnlF9kDdwfSKTj3wc4eGPqqZcpMteJFbPRdx7eaWMGU5gQGDAfgp33rqHOO+2xHk9iDPK2TxzRNMS3trd3qXQfwbuvIS8Ep3+gdx5+fQvv588c7VYIM87z0GefVVo2XPLnh9mz7Nn7SRhVbyZ6skyfuJm3AhHrsxUKJgWucn/HcbH8jTwCRyM9W3PjWhUAK4mSrVbPn/1LR8y2AJoPce5UYtZLWY9GrMwOb38RUNXCFZDstFb/3A99yAKcDK0jsZ7MUuxzWv2WEwL3VeEZX7PwOv8ALLtddfhLCMydrgJeCFAccKjN5eX55ekWQt5LeT9/pC3/JSjfVBrQe/Hgl79VjMNXhXs0Tuoj4Q2mn8DFezm0U9sjRHtw1qLXC1y0eztw1qLW3+t4/niCx+brhCy6EsjtPNBosBzw4TOs3xkTB/ggA7W65xqwBuGuBvOYO63q/NnARS4OuOgkjQN0TA90qc3Ct0Pd6S/vR4n+stPgWH2xwI193UQHc5rIbH+xUZ5Emyv+BW+VT3n/jmPHltS0JKChx5nn+Xd/5YWtLTge/Zw6XX7YxSvuaLnJ1ghX7j/6729tfh6D4U0k4DoyhXT9Xpf8L59bvLeRszu+47t7uaoFW0KaIRs87va5mfG2/RtMnGLGQt/dyw9jWCQZVCyy4z5DAf7qjW4dyd/b//MqwA/kG+Mfi1uGQEelnvfK1sv15031e/F/fmJ06OpwzMRp8fODxf8QOL0m17YandTWtq0brSJdifCi+iNv33g6or/oNJfuM8iPEGYe8vLtWIl7hzdj+CdGp+c7uH/5wox4N00JEP6336kCS508kOgpNbWd0opsuBnayYpAbMv+nNZ8zTCN/taNcaIFHbxVs/MhKrB3JvWCWxN+0J1dh9s80ua4gZ1R/rIR8Zb3LfufeygHDBJpkOqG26r5FpYetc9/EmSYDbX+ZqCbOmTvVDXDMZezYfg+H6isbe1PcX5pwr5/Q7+kQywzKYP1ej85OThc/8fC90PgAYdE6+oej9rUW7L8NPKcIYihlCaL2T1Jx5WsNq0iel6UnGoL3jKZpjwTvZE0B8dcnHkg22O2vjA5IeJBRngJV4L8nYZuA/fpduiGPWNsNwwHYiqLgZ4LvlvfT/w/kW2oKjwLmHZxGbrvcqwiYtBnsoNNYplwv6nVCPHFUg+ehosEJF242/0Pd0qytaU7+PC8CdeoJjc+5qecvHr8HDz0Lm3vkBoSE3xiEtOX6ySfpJEZJ73cVHeMnbw37xihOG/kBZcBYCxFkzHO4P/wICzWs7Vn1aOVdLTd04hStlJfx3Kd6JwD2ZGoBGOBFHyhobI5NI9wHAJHsl4DNuROgNxuJvsxXFy0N8R2zvRt/8B"
+---
+# Source: cpgen/runner/role.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: shop-runner
+  namespace: released
+  labels:
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/managed-by: cpgen
+    app.kubernetes.io/name: runner
+  annotations:
+    argocd.argoproj.io/hook: PreSync
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
+    argocd.argoproj.io/sync-wave: "-1"
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - configmaps
+  - serviceaccounts
+  - services
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - apps
+  resources:
+  - deployments
+  - statefulsets
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - autoscaling
+  resources:
+  - horizontalpodautoscalers
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - batch
+  resources:
+  - cronjobs
+  - jobs
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - cert-manager.io
+  resources:
+  - certificates
+  - issuers
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - gateway.networking.k8s.io
+  resources:
+  - tlsroutes
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - monitoring.coreos.com
+  resources:
+  - podmonitors
+  - prometheusrules
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - ingresses
+  - networkpolicies
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - rbac.authorization.k8s.io
+  resources:
+  - rolebindings
+  - roles
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - route.openshift.io
+  resources:
+  - routes
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  verbs:
+  - get
+  - list
+  - delete
+- apiGroups:
+  - ""
+  resources:
+  - pods/log
+  verbs:
+  - get
+- apiGroups:
+  - ""
+  resources:
+  - pods/exec
+  verbs:
+  - get
+  - create
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - persistentvolumeclaims
+  verbs:
+  - get
+  - list
+  - patch
+  - delete
+- apiGroups:
+  - ""
+  resources:
+  - secrets
+  resourceNames:
+  - shop-kafka-tls
+  - shop-node-tls
+  - web
+  verbs:
+  - get
+---
+# Source: cpgen/runner/rolebinding.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: shop-runner
+  namespace: released
+  labels:
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/managed-by: cpgen
+    app.kubernetes.io/name: runner
+  annotations:
+    argocd.argoproj.io/hook: PreSync
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
+    argocd.argoproj.io/sync-wave: "-1"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: shop-runner
+subjects:
+- kind: ServiceAccount
+  name: shop-runner
+  namespace: released
+---
+# Source: cpgen/runner/job.yaml
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: shop-runner
+  namespace: released
+  labels:
+    cpgen.dev/platform: shop
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/managed-by: cpgen
+    app.kubernetes.io/name: runner
+  annotations:
+    argocd.argoproj.io/hook: PreSync
+    argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
+    argocd.argoproj.io/sync-wave: "0"
+spec:
+  activeDeadlineSeconds: 300
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+    - action: Ignore
+      onPodConditions:
+      - type: DisruptionTarget
+        status: "True"
+    - action: FailJob
+      onExitCodes:
+        containerName: runner
+        operator: In
+        values:
+        - 1
+        - 2
+  template:
+    metadata:
+      labels:
+        cpgen.dev/platform: shop
+        app.kubernetes.io/part-of: confluent-platform
+        app.kubernetes.io/managed-by: cpgen
+        app.kubernetes.io/name: runner
+    spec:
+      automountServiceAccountToken: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        runAsGroup: 1000
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+      - name: runner
+        image: registry.example.com/cpgen:0.6.0-runner
+        imagePullPolicy: IfNotPresent
+        command:
+        - cpgen
+        env:
+        - name: HOME
+          value: /tmp
+        resources:
+          requests:
+            cpu: "100m"
+            memory: "512Mi"
+          limits:
+            memory: "512Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        args:
+        - apply
+        - "--yes"
+        - "--timeout"
+        - "10m"
+        - "--runner"
+        - shop
+        - "--runner-id"
+        - "59fc7e3cc2"
+      volumes:
+      - name: tmp
+        emptyDir: {}
+      serviceAccountName: shop-runner
