@@ -99,7 +99,7 @@ fn only_the_code_of_a_recipe_counts() {
 }
 
 fn modules_pin_their_versions() {
-    for minor in [Minor::Oldest, Minor::Newest] {
+    for minor in [Minor::Oldest, Minor::Packaged, Minor::Newest] {
         assert!(minor.version().starts_with(&format!("{}.", minor.name())), "{}", minor.version());
     }
     for name in go::names() {

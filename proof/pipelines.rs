@@ -16,6 +16,7 @@ use crate::support::platform::{cpgen, profiles};
 trials![
     workflows_pass_actionlint,
     scripts_pass_shellcheck,
+    the_gate_names_the_steps_that_have_grown,
     kustomize_changes_nothing_that_is_rendered;
     long: a_release_has_the_licence_of_each_crate,
     the_packages_install_and_render,
@@ -160,4 +161,16 @@ fn the_packages_install_and_render() {
     rehearse.args([executable(), "--install"]);
     let run = finish(rehearse, b"");
     assert!(run.code == 0 && run.stdout.contains("install and render"), "{}{}", run.stdout, run.stderr);
+}
+
+fn the_gate_names_the_steps_that_have_grown() {
+    let times = "# format 1\nstep\t9\t20\treference\nstep\t9\t100\tcompile\ntest\t9\t\tcpgen a\nstep\t9\t300\ttests\nstep\t9\t2\tnew\n";
+    let folder = Folder::with(&[("times.tsv", times), ("budgets", "# A comment.\ncompile 5\ntests 10\n")]);
+    let mut command = Command::new(project(".ci/times"));
+    command.args(["budgets", "budgets"]).current_dir(&folder.0).env("CPGEN_TIMES", "times.tsv");
+    let run = finish(command, b"");
+
+    let warnings = Vec::from_iter(run.stdout.lines().filter_map(|line| line.strip_prefix("warning: ")));
+    assert_eq!(warnings, ["tests is 50 % above its budget", "new has no budget in budgets"], "{}", run.stderr);
+    assert_eq!(run.code, 0);
 }

@@ -1,7 +1,7 @@
 //! `cpgen validate` and the API server judge the same manifests: valid ones of every kind that has rules, and mutants
 //! of them. The server's verdicts come from its own decoding, defaulting and validation (`proof/oracle/`).
 //!
-//! `CPGEN_MUTANTS=1000000 cargo test --release --test proof -- differential` is the long run, for every minor.
+//! `CPGEN_MUTANTS=1000000 cargo test --release --test proof -- --include-ignored verdicts_equal` tests every minor.
 //! `CPGEN_KIND=Service CPGEN_MINORS=37 CPGEN_MUTANTS=20000` tests one kind, `CPGEN_SEED=7` other mutants.
 
 mod blank;
@@ -32,12 +32,13 @@ use reach::Reach;
 use run::run;
 use tally::total;
 
+// The oracle is most of an API server, which only the long run builds.
 trials![
-    verdicts_equal_the_servers,
+    seeds_use_every_field;
+    long: verdicts_equal_the_servers,
     updates_are_refused_as_by_the_server,
     pod_security_equals_the_servers,
     seeds_are_valid,
-    seeds_use_every_field,
 ];
 
 fn seeds_use_every_field() {

@@ -71,7 +71,7 @@ pub fn write(run: &Run, examples: usize) {
         let number = run.minor.number();
         let _ = writeln!(
             text,
-            "\n`CPGEN_KIND={kind} CPGEN_MINORS={number} CPGEN_MUTANTS=20000 cargo test --test proof -- differential::verdicts`"
+            "\n`CPGEN_KIND={kind} CPGEN_MINORS={number} CPGEN_MUTANTS=20000 cargo test --test proof -- --include-ignored differential::verdicts`"
         );
         for (title, groups) in [("Verdicts that differ", &run.disagreements), ("First paths that differ", &run.paths)] {
             let _ = writeln!(text, "\n## {title}\n");

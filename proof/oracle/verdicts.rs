@@ -5,7 +5,7 @@ use kube_verdict::schema::Minor;
 use super::{Answer, Oracle, Request};
 use crate::differential::options::usual_minors;
 
-trials![new_objects, changed_objects, defaults_and_warnings, what_cannot_be_read_is_an_answer_and_not_the_end];
+trials![; long: new_objects, changed_objects, defaults_and_warnings, what_cannot_be_read_is_an_answer_and_not_the_end];
 
 /// Definitions of the custom resources in the other two files.
 const DEFINITIONS: &str = include_str!("definitions.yaml");

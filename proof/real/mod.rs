@@ -1,7 +1,7 @@
 //! Tests the rendered manifests on a real Kubernetes with real Kafka: admission, scheduling, start, rollouts and
 //! failures.
 //!
-//! `cargo test --test proof -- real` runs the cases of the gate. `CPGEN_REAL=all` runs everything, on both versions and with all
+//! `cargo test --test proof -- real` runs the cases of the gate. `CPGEN_REAL=all` runs everything, on the newest and the oldest version and with all
 //! control runs, and `.ci/long` does so in parts. `CPGEN_REAL=existing` uses the cluster of the current kubeconfig.
 
 mod applier;
@@ -39,7 +39,7 @@ pub use sandbox::{Sandbox, is_inside};
 pub enum Scope {
     /// The cases that every change has to pass.
     Gate,
-    /// All cases, on both versions of Kubernetes.
+    /// All cases, on the newest and the oldest Kubernetes.
     All,
     /// The cases that work on an existing cluster.
     Existing,

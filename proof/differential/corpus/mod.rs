@@ -1,7 +1,7 @@
 //! `cpgen validate` and the API server judge manifests that people apply, object by object. Custom resources are judged
 //! by the definitions among them.
 //!
-//! The manifests are those of this repository. `CPGEN_MANIFESTS=FOLDER cargo test --test proof -- corpus` judges those of a
+//! The manifests are those of this repository. `CPGEN_MANIFESTS=FOLDER cargo test --test proof -- --include-ignored objects_are_judged` judges those of a
 //! folder too, which are only read.
 
 mod files;
@@ -22,17 +22,20 @@ use serde_json::Value;
 
 use crate::differential::judge::{Answer, Judge};
 use crate::differential::options::Options;
+use crate::real::Scope;
 use files::File;
 use ours::Outcome;
 
-/// `cargo test --release --test proof -- --ignored corpus` compares cpgen with other validators instead.
+/// `cargo test --release --test proof -- --ignored other_validators` compares cpgen with other validators instead.
 pub fn trials() -> Vec<Trial> {
     vec![
         crate::trial(
             "proof::differential::corpus::objects_are_judged_as_by_the_server",
             objects_are_judged_as_by_the_server,
-        ),
-        crate::trial("proof::differential::corpus::changed_custom_resources_too", changed_custom_resources_too),
+        )
+        .with_ignored_flag(!Scope::is_long()),
+        crate::trial("proof::differential::corpus::changed_custom_resources_too", changed_custom_resources_too)
+            .with_ignored_flag(!Scope::is_long()),
         crate::trial("proof::differential::corpus::other_validators", peers::table)
             .with_kind(crate::BY_HAND)
             .with_ignored_flag(true),

@@ -1,4 +1,4 @@
-//! The two versions of Kubernetes on which the tests run.
+//! The versions of Kubernetes on which the tests run.
 
 use std::env;
 use std::fs;
@@ -17,6 +17,8 @@ use super::{conda, go};
 pub enum Minor {
     /// The newest version that can be built from its modules. conda-forge lacks it.
     Newest,
+    /// The newest version of conda-forge. The gate takes it, because it needs no build.
+    Packaged,
     /// The oldest one, from conda-forge.
     Oldest,
 }
@@ -26,6 +28,7 @@ impl Minor {
     pub fn name(self) -> &'static str {
         match self {
             Minor::Newest => "1.37",
+            Minor::Packaged => "1.34",
             Minor::Oldest => "1.32",
         }
     }
@@ -34,6 +37,7 @@ impl Minor {
     pub fn number(self) -> u32 {
         match self {
             Minor::Newest => 37,
+            Minor::Packaged => 34,
             Minor::Oldest => 32,
         }
     }
@@ -42,8 +46,15 @@ impl Minor {
     pub fn version(self) -> &'static str {
         match self {
             Minor::Newest => go::version(&self.folder()).unwrap_or_default(),
+            Minor::Packaged => "1.34.3",
             Minor::Oldest => "1.32.3",
         }
+    }
+
+    /// Returns the version of a kubectl for many dry runs. Before 1.33, kubectl reads the OpenAPI documents again for each object,
+    /// which takes 50 ms instead of 10.
+    pub fn of_quick_kubectl(self) -> Minor {
+        if self == Minor::Oldest { Minor::Packaged } else { self }
     }
 
     fn folder(self) -> String {
@@ -55,7 +66,7 @@ impl Minor {
 pub fn kubernetes(minor: Minor) -> Result<PathBuf> {
     let built = match minor {
         Minor::Newest => go::build(&minor.folder())?,
-        Minor::Oldest => {
+        Minor::Packaged | Minor::Oldest => {
             conda::programs(&minor.folder(), &format!("kubernetes-server={0} kubernetes-client={0}", minor.version()))?
         }
     };

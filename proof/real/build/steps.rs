@@ -5,6 +5,7 @@ use super::go;
 /// The name in the cache, a title for people, and the time on two cores.
 const STEPS: &[(&str, &str, &str)] = &[
     ("kubernetes-1.37", "Kubernetes", "5 minutes"),
+    ("kubernetes-1.34", "Kubernetes from conda-forge", "1 minute"),
     ("kubernetes-1.32", "Kubernetes from conda-forge", "1 minute"),
     ("oracle-1.37", "the oracle of Kubernetes", "3 minutes"),
     ("oracle-1.36", "the oracle of Kubernetes", "3 minutes"),

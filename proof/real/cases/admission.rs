@@ -13,10 +13,10 @@ use crate::real::stand::Stand;
 
 /// These cases need only a control plane.
 pub const CASES: &[Case] = &[
-    Case { name: "admission::profiles", shape: Shape::ControlPlane, when: When::Newest, run: profiles },
+    Case { name: "admission::profiles", shape: Shape::ControlPlane, when: When::Gate, run: profiles },
     Case { name: "admission::generated", shape: Shape::ControlPlane, when: When::Long, run: generated },
     Case { name: "admission::values_of_the_old_chart", shape: Shape::ControlPlane, when: When::Long, run: imported },
-    Case { name: "admission::a_wrong_object_is_refused", shape: Shape::ControlPlane, when: When::Newest, run: wrong },
+    Case { name: "admission::a_wrong_object_is_refused", shape: Shape::ControlPlane, when: When::Gate, run: wrong },
 ];
 
 /// All profiles.
@@ -72,7 +72,7 @@ fn generated(stand: &mut Stand) -> Result<String> {
         if !batch.is_empty() && (taken % BATCH == 0 || taken == PLATFORMS) {
             // Parts that users add may violate the Pod Security Standard.
             make_namespace(&stand.cluster, &namespace, &[])?;
-            objects += in_both_modes(|| stand.cluster.newest_kubectl(), &batch)
+            objects += in_both_modes(|| stand.cluster.quick_kubectl(), &batch)
                 .map_err(|error| error.context(format!("up to seed {seed}")))?;
             batch.clear();
         }
@@ -99,7 +99,7 @@ fn imported(stand: &mut Stand) -> Result<String> {
     let mut objects = 0;
     for case in IMPORTS {
         let manifests = crate::real::values::import(case, NAMESPACE, stand.kube_version())?;
-        objects += in_both_modes(|| stand.cluster.newest_kubectl(), &manifests)
+        objects += in_both_modes(|| stand.cluster.quick_kubectl(), &manifests)
             .map_err(|error| error.context(case.files.join(", ")))?;
     }
     Ok(format!("{} imports, {objects} objects accepted, no warning", IMPORTS.len()))

@@ -16,7 +16,7 @@ pub const CASES: &[Case] = &[
     Case {
         name: "booting::zookeeper",
         shape: Shape::Real(Shared::Zookeeper),
-        when: When::Newest,
+        when: When::Gate,
         run: |stand| boots(stand, zookeeper),
     },
     Case {

@@ -24,8 +24,8 @@ const fn case(name: &'static str, when: When, run: fn(&mut Stand) -> Result<Stri
 
 /// These cases run on simulated nodes.
 pub const CASES: &[Case] = &[
-    case("connection::ordinary_by_proxy", When::Newest, |stand| ordinary(stand, Proxy)),
-    case("connection::ordinary_by_calls", When::Newest, |stand| ordinary(stand, Calls)),
+    case("connection::ordinary_by_proxy", When::Gate, |stand| ordinary(stand, Proxy)),
+    case("connection::ordinary_by_calls", When::Gate, |stand| ordinary(stand, Calls)),
     case("connection::faults_by_proxy", When::Long, |stand| faults(stand, Proxy)),
     case("connection::faults_by_calls", When::Long, |stand| faults(stand, Calls)),
     case("connection::prompts_by_proxy", When::Long, |stand| prompts(stand, Proxy)),

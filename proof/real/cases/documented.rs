@@ -14,7 +14,7 @@ use crate::support::pages::{Page, pages};
 
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
-    Case { name: "documented::first_hour", shape: Shape::Real(Shared::Nothing), when: When::Newest, run: first_hour },
+    Case { name: "documented::first_hour", shape: Shape::Real(Shared::Nothing), when: When::Gate, run: first_hour },
     Case { name: "documented::pages", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run: others },
 ];
 

@@ -25,8 +25,8 @@ use crate::support::platform::profiles;
 const SLOW_SECONDS: u64 = 20;
 
 pub const CASES: &[Case] = &[
-    Case { name: "helm::presets", shape: Shape::ControlPlane, when: When::Newest, run: presets },
-    Case { name: "helm::refusals", shape: Shape::ControlPlane, when: When::Newest, run: refusals },
+    Case { name: "helm::presets", shape: Shape::ControlPlane, when: When::Gate, run: presets },
+    Case { name: "helm::refusals", shape: Shape::ControlPlane, when: When::Gate, run: refusals },
     Case { name: "helm::stages", shape: Shape::Simulated, when: When::LongNewest, run: stages },
     Case { name: "helm::day_two", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run: day_two },
 ];

@@ -16,8 +16,8 @@ use crate::real::stand::Stand;
 
 /// These cases need only a control plane.
 pub const CASES: &[Case] = &[
-    Case { name: "judging::new_objects", shape: Shape::ControlPlane, when: When::Newest, run: new_objects },
-    Case { name: "judging::changed_objects", shape: Shape::ControlPlane, when: When::Newest, run: changed_objects },
+    Case { name: "judging::new_objects", shape: Shape::ControlPlane, when: When::Long, run: new_objects },
+    Case { name: "judging::changed_objects", shape: Shape::ControlPlane, when: When::Long, run: changed_objects },
 ];
 
 const CREATED: &str = include_str!("../../oracle/created.yaml");

@@ -17,7 +17,7 @@ use crate::real::snapshots::{self, CLASS};
 use crate::real::stand::Stand;
 
 const fn case(name: &'static str, run: fn(&mut Stand) -> Result<String>) -> Case {
-    Case { name, shape: Shape::Real(Shared::Nothing), when: When::Newest, run }
+    Case { name, shape: Shape::Real(Shared::Nothing), when: When::Gate, run }
 }
 
 /// These cases run on real nodes.

@@ -110,9 +110,9 @@ pub enum Shared {
 /// The runs in which a case takes part.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum When {
-    /// In every run on the newest version, in the long run on both.
-    Newest,
-    /// Only in the long run, on both versions.
+    /// In the gate on the packaged version, and in the long run on the newest and the oldest one.
+    Gate,
+    /// Only in the long run, on the newest and the oldest version.
     Long,
     /// Only in the long run, on the newest version.
     LongNewest,
@@ -128,8 +128,9 @@ impl When {
             (_, When::WithServers) => &[],
             (Scope::Gate, _) if arguments.include_ignored => &[Minor::Newest],
             (Scope::Existing, _) => &[Minor::Newest],
-            (Scope::All, When::Newest | When::Long) => &[Minor::Newest, Minor::Oldest],
-            (Scope::Gate, When::Newest) | (Scope::All, When::LongNewest) => &[Minor::Newest],
+            (Scope::All, When::Gate | When::Long) => &[Minor::Newest, Minor::Oldest],
+            (Scope::Gate, When::Gate) => &[Minor::Packaged],
+            (Scope::All, When::LongNewest) => &[Minor::Newest],
             (Scope::Gate, When::Long | When::LongNewest) => &[],
         }
     }
@@ -192,7 +193,7 @@ pub const CASES: &[&[Case]] = &[
 
 fn in_scope(scope: Scope, arguments: &Arguments) -> Vec<(&'static Case, Minor)> {
     let mut all = Vec::new();
-    for minor in [Minor::Newest, Minor::Oldest] {
+    for minor in [Minor::Newest, Minor::Packaged, Minor::Oldest] {
         let cases = CASES.iter().flat_map(|cases| cases.iter());
         all.extend(cases.filter(|case| case.when.minors(scope, arguments).contains(&minor)).map(|case| (case, minor)));
     }

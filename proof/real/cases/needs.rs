@@ -72,8 +72,7 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
         build::etcd()?;
         match shape {
             Shape::ControlPlane => {
-                build::kubernetes(Minor::Newest)?;
-                build::oracle(minor.number())?;
+                build::kubernetes(minor.of_quick_kubectl())?;
             }
             Shape::Simulated => {
                 build::kwok()?;
@@ -83,6 +82,9 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
                 build::coredns()?;
             }
         }
+    }
+    for (_, minor) in chosen.iter().filter(|(case, _)| case.name.starts_with("judging::")) {
+        build::oracle(minor.number())?;
     }
     if has_any(chosen, &WITH_OPERATOR) {
         build::go::build("prometheus-operator")?;

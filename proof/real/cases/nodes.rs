@@ -23,7 +23,7 @@ const fn case(name: &'static str, when: When, run: fn(&mut Stand) -> Result<Stri
 
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
-    case("nodes::combined", When::Newest, combined),
+    case("nodes::combined", When::Gate, combined),
     case("nodes::controllers", When::LongNewest, controllers),
     case("nodes::pools", When::Long, pools),
     case("nodes::removed_broker", When::LongNewest, removed_broker),

@@ -19,6 +19,8 @@ pub const SERVICES: &str = "10.96.0.0/16";
 
 /// A running control plane.
 pub struct ControlPlane {
+    /// Its version.
+    pub minor: Minor,
     /// The folder with kubectl and the other binaries.
     pub binaries: PathBuf,
     /// The administrator's kubeconfig.
@@ -116,7 +118,7 @@ impl ControlPlane {
         })?;
         let said = kubectl(&["version", "-o", "json"])?;
         ensure!(said.contains(&format!("\"v{}\"", minor.version())), "another Kubernetes answers: {said}");
-        Ok(ControlPlane { binaries, kubeconfig, _processes: processes })
+        Ok(ControlPlane { minor, binaries, kubeconfig, _processes: processes })
     }
 }
 

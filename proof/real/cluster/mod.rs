@@ -108,12 +108,13 @@ impl Cluster {
         kubectl(self.control_plane.as_ref())
     }
 
-    /// Returns the newest `kubectl` for this cluster. Before 1.33 it reads the OpenAPI documents again for each object
-    /// of a dry run, which takes 50 ms instead of 10.
-    pub fn newest_kubectl(&self) -> Result<Command> {
+    /// Returns a `kubectl` for this cluster that is quick at dry runs.
+    pub fn quick_kubectl(&self) -> Result<Command> {
         match &self.control_plane {
             None => Ok(kubectl(None)),
-            Some(control_plane) => Ok(of(&build::kubernetes(Minor::Newest)?, &control_plane.kubeconfig)),
+            Some(control_plane) => {
+                Ok(of(&build::kubernetes(control_plane.minor.of_quick_kubectl())?, &control_plane.kubeconfig))
+            }
         }
     }
 
