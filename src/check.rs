@@ -62,7 +62,7 @@ pub(crate) fn check_beside<T: Send>(
     minor: Minor,
     other: impl FnOnce(&[Object]) -> T + Send,
 ) -> (Option<Checked>, Findings, T) {
-    let (result, findings) = parallel::join(|| other(manifests.objects()), || judge(&manifests, minor));
+    let (result, findings) = rayon::join(|| other(manifests.objects()), || judge(&manifests, minor));
     ((!findings.has_errors()).then_some(Checked { manifests: Arc::new(manifests) }), findings, result)
 }
 

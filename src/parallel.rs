@@ -15,11 +15,6 @@ pub(crate) fn map<T: Send, R: Send>(inputs: impl IntoIterator<Item = T>, compute
     map_with(in_pool, inputs, compute)
 }
 
-/// Computes two results side by side.
-pub(crate) fn join<A: Send, B: Send>(first: impl FnOnce() -> A + Send, second: impl FnOnce() -> B + Send) -> (A, B) {
-    join_with(in_pool, first, second)
-}
-
 /// Like [`map`], on the threads of `runner`.
 pub(crate) fn map_with<T: Send, R: Send>(
     runner: Runner,
@@ -37,24 +32,7 @@ pub(crate) fn map_with<T: Send, R: Send>(
     }
     runner(tasks);
 
-    results.into_iter().map(finished).collect()
-}
-
-/// Like [`join`], on the threads of `runner`.
-pub(crate) fn join_with<A: Send, B: Send>(
-    runner: Runner,
-    first: impl FnOnce() -> A + Send,
-    second: impl FnOnce() -> B + Send,
-) -> (A, B) {
-    let mut first_result = None;
-    let mut second_result = None;
-    runner(vec![Box::new(|| first_result = Some(first())), Box::new(|| second_result = Some(second()))]);
-
-    (finished(first_result), finished(second_result))
-}
-
-fn finished<R>(result: Option<R>) -> R {
-    result.expect("a runner runs every task")
+    results.into_iter().flatten().collect()
 }
 
 fn in_pool(tasks: Vec<Task>) {

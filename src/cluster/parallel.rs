@@ -2,13 +2,16 @@
 
 use std::thread;
 
-use crate::parallel::{Task, join_with, map_with};
+use crate::parallel::{Task, map_with};
 
 /// The number of calls that one step runs at once.
 pub(crate) const MOST_AT_ONCE: usize = 8;
 
 pub(crate) fn both<A: Send, B: Send>(first: impl FnOnce() -> A + Send, second: impl FnOnce() -> B + Send) -> (A, B) {
-    join_with(in_threads, first, second)
+    thread::scope(|scope| {
+        let second = scope.spawn(second);
+        (first(), joined(second))
+    })
 }
 
 /// Maps in threads.
@@ -31,9 +34,11 @@ fn in_threads(tasks: Vec<Task>) {
         thread::scope(|scope| {
             let others = Vec::from_iter(tasks.by_ref().take(MOST_AT_ONCE - 1).map(|task| scope.spawn(task)));
             first();
-            for other in others {
-                other.join().unwrap_or_else(|cause| std::panic::resume_unwind(cause));
-            }
+            others.into_iter().for_each(joined);
         });
     }
+}
+
+fn joined<T>(thread: thread::ScopedJoinHandle<T>) -> T {
+    thread.join().unwrap_or_else(|cause| std::panic::resume_unwind(cause))
 }

@@ -19,7 +19,6 @@ use crate::manifest::{
 use crate::model::resolved::{PLATFORM_LABEL, scripts};
 use crate::model::task::Planned;
 use crate::model::{FORMATS, PlacedPatch, Platform, Values, resolve_planned};
-use crate::parallel;
 use crate::render::{self, Templates};
 use crate::values::{Node, Tree, layer, parse, read};
 pub(crate) use kafka::accepted;
@@ -133,7 +132,7 @@ fn objects(platform: &Platform, written: Option<Written>, templates: &Templates)
         let typed = json!(values);
         (carried::sections(tree, &typed), typed, staged)
     };
-    let (manifests, carried) = parallel::join(
+    let (manifests, carried) = rayon::join(
         || Manifests::parse_with_files(render::render_beside_files(platform, templates)?),
         || written.map(carry),
     );

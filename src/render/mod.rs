@@ -37,7 +37,7 @@ pub(crate) fn render_beside_files(platform: &Platform, templates: &Templates) ->
 }
 
 fn render_all(platform: &Platform, templates: &Templates, inlines_files: bool) -> Result<Vec<WithFiles>, Findings> {
-    let (shared, jobs) = parallel::join(|| Value::from_serializable(platform), || jobs(platform, templates));
+    let (shared, jobs) = rayon::join(|| Value::from_serializable(platform), || jobs(platform, templates));
     let own;
     let engine = if templates.is_built_in() {
         engine::BUILT_IN.as_ref()

@@ -26,7 +26,7 @@ const CPGEN: Table = &[
     ("render", &["parallel", "model", "reach", "renamed"]),
     ("manifest", &["parallel", "model", "render"]),
     ("check", &["parallel", "manifest"]),
-    ("pipeline", &["parallel", "values", "passwords", "renamed", "model", "render", "manifest", "check"]),
+    ("pipeline", &["values", "passwords", "renamed", "model", "render", "manifest", "check"]),
     ("change", &["values", "passwords", "model"]),
     ("secrets", &["model"]),
     ("import", &["values", "model", "secrets"]),

@@ -220,8 +220,9 @@ impl State {
         let spec = |object: &Value| {
             if name.kind == "job" { object["spec"]["suspend"].clone() } else { object["spec"].clone() }
         };
-        let content =
-            object.as_ref().map(|object| checksum(&json!([spec(object), object["data"], object["binaryData"]])));
+        // Only this kind of run needs the checksum, which takes long for a jar.
+        let noted = object.as_ref().filter(|_| self.end == End::AtNewWrite);
+        let content = noted.map(|object| checksum(&json!([spec(object), object["data"], object["binaryData"]])));
         // After the record that ends a plan, the same command would be a new run.
         let is_last = object.as_ref().is_some_and(|object| object["data"]["stage"] == "")
             && self.world.objects.get(name).is_some_and(|record| record["data"]["stage"] != "");
