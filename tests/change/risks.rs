@@ -66,6 +66,18 @@ pub const RISKS: &[(&str, &str, &str, &str)] = &[
     ),
     ("kafka: { storage: { disk1: { size: 1Gi } } }", "", "log-dirs", "no longer read disk `disk1`"),
     ("", "kafka: { storage: { disk0: { ephemeral: true } } }", "log-dirs", "disk `disk0`"),
+    (
+        "platform: { version: 7.9.2 }",
+        "platform: { version: 7.9.2 }; zookeeper: { storage: { log: { ephemeral: true } } }",
+        "log-dirs",
+        "ZooKeeper servers no longer read disk `log`",
+    ),
+    (
+        "",
+        "connectors: { a: { config: { connector.class: a.B }, offsets: { id: x, reset: true } } }",
+        "changed-offsets",
+        "resets the offsets of the connector `a`",
+    ),
     ("kafka: { replicas: 5 }", "kafka: { replicas: 3 }", "fewer-brokers", "brokers 3 and 4 stop"),
     (
         "topics: { a: {} }",
@@ -610,4 +622,31 @@ fn addresses_are_compared_broker_by_broker() {
     assert!(rules(&values("b{id}", &single("b1")), &by_id).is_empty());
     assert_eq!(rules(&by_id, &values("b{id}", &single("other"))), ["client-address"]);
     assert_eq!(rules(&values("b{ordinal}", shifted), &values("b{id}", shifted)), ["client-address"]);
+}
+
+#[test]
+fn a_connector_that_is_absent_in_another_cluster_keeps_running() {
+    let values =
+        |connector: &str| format!("connect: {{ clusters: {{ b: {{}}, c: {{}} }} }}; connectors: {{ a: {connector} }}");
+    let old = values("{ connect: b, config: { connector.class: a.B } }");
+    let keeps_running = |new: &str| between(&old, &values(new)).iter().any(|(rule, _)| rule == "connector-stays");
+
+    assert!(keeps_running("{ connect: c, state: absent }"));
+    assert!(!keeps_running("{ connect: b, state: absent }"));
+}
+
+#[test]
+fn a_pod_does_not_need_an_optional_config_map() {
+    let labels = json!({ "app.kubernetes.io/managed-by": "cpgen" });
+    let map = json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "m", "labels": labels } });
+    for (is_optional, expected) in [(true, &[][..]), (false, &["pruned-in-use"])] {
+        let volume = json!({ "name": "v", "configMap": { "name": "m", "optional": is_optional } });
+        let spec = json!({ "containers": [{ "name": "a", "image": "a:1" }], "volumes": [volume] });
+        let pod = json!({ "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "p" }, "spec": spec });
+        let folder =
+            Folder::with(&[("old.yaml", &format!("---\n{map}\n---\n{pod}\n")), ("new.yaml", &pod.to_string())]);
+
+        let rules = Vec::from_iter(risks(&folder, "old.yaml", "new.yaml").into_iter().map(|(rule, _)| rule));
+        assert_eq!(rules, expected);
+    }
 }

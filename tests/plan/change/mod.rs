@@ -333,3 +333,16 @@ fn the_more_careful_roll_settings_hold_in_each_stage_that_restarts_nodes() {
         assert_eq!(stages(&plan(&values("8.3.2", old), &values("8.3.2", &tuned), &[]).0), "apply");
     }
 }
+
+#[test]
+fn a_removal_drains_again_first_and_the_last_stage_waits_for_unchanged_workloads() {
+    let (folder, run) = plan("kafka: { replicas: 4 }", "kafka: { replicas: 3 }", &[]);
+    assert_eq!(stages(&folder), "drain remove finish", "{}", run.stderr);
+    let file = file(&folder);
+
+    let first = &file["stages"][1]["actions"][0];
+    assert_eq!([&first["action"], &first["stage"]], ["runJob", "drain"]);
+
+    let wait = list(&file["stages"][2]["actions"]).iter().find(|action| action["action"] == "wait").unwrap();
+    assert!(list(&wait["objects"]).contains(&json!("statefulset.apps/orders-kafka")), "{wait}");
+}

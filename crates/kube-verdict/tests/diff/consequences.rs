@@ -149,6 +149,9 @@ fn claims_of_pods_that_go() {
     let deleting = |replicas| with(set(replicas), "/spec/persistentVolumeClaimRetentionPolicy", policy.clone());
     let lost = compared(&[deleting(3)], &[deleting(1)]);
     assert_eq!((lost.claims[0].fate, lost.claims[0].names.len()), (Fate::Lost, 2));
+    // The controller follows the policy that comes with the lower number.
+    assert_eq!(compared(&[set(3)], &[deleting(1)]).claims[0].fate, Fate::Lost);
+    assert_eq!(compared(&[deleting(3)], &[set(1)]).claims[0].fate, Fate::Orphaned);
     let removed = compared(&[deleting(2)], &[]);
     assert_eq!((removed.claims[0].fate, removed.claims[0].names.len()), (Fate::Lost, 2));
     assert_eq!(compared(&[set(2)], &[]).claims[0].fate, Fate::Orphaned);
