@@ -29,7 +29,7 @@ enum Words {
     AnyOf(Vec<Words>),
 }
 
-/// So many searches for the words cost as much as compiling, and the compiled pattern searches faster.
+/// So many searches for the words cost about as much as compiling, and the compiled pattern searches faster.
 const MOST_SEARCHES: usize = 500;
 
 const NO_WORDS: Words = Words::AllOf(Vec::new());
