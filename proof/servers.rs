@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use crate::go;
 use crate::support::binary::project;
 use crate::support::platform::{Objects, named, profiles};
+use crate::support::sweep;
 use crate::workload::case::Case;
 use crate::workload::{kafka, own, security, shared};
 
@@ -35,17 +36,16 @@ fn servers_take_what_profiles_give_them() {
     let profiles: Vec<String> = profiles().iter().map(|name| format!("values/{name}.yaml")).collect();
     let mut platforms: Vec<Vec<&str>> = profiles.iter().map(|file| vec!["-f", file]).collect();
     platforms.push(vec!["-f", "proof/real/profiles/kraft.yaml", "-f", "proof/real/secured.yaml"]);
+    let layouts = [("7.9.2", "zookeeper", "static"), ("7.9.2", "kraft", "static"), ("8.3.0", "kraft", "dynamic")];
+    let cases = platforms.iter().rev().flat_map(|files| layouts.map(|layout| (files, layout)));
     let mut wrong = Vec::new();
-    for files in platforms {
-        for (version, metadata, quorum) in
-            [("7.9.2", "zookeeper", "static"), ("7.9.2", "kraft", "static"), ("8.3.0", "kraft", "dynamic")]
-        {
-            let settings = format!("platform.version={version},platform.metadata={metadata},kraft.quorum={quorum}");
-            let args = [&["render", "-o", "json", "--set", &settings], &files[..]].concat();
-            let pods = pods(&Objects::by(&args, ""));
-            assert!(!pods.is_empty(), "{files:?} {version}");
-            wrong.extend(complaints(&pods).into_iter().map(|said| format!("{files:?} {version} {metadata}: {said}")));
-        }
+    // The stride is no multiple of three, so that the sample has each layout.
+    for (files, (version, metadata, quorum)) in sweep::sample(cases, 5, 5) {
+        let settings = format!("platform.version={version},platform.metadata={metadata},kraft.quorum={quorum}");
+        let args = [&["render", "-o", "json", "--set", &settings], &files[..]].concat();
+        let pods = pods(&Objects::by(&args, ""));
+        assert!(!pods.is_empty(), "{files:?} {version}");
+        wrong.extend(complaints(&pods).into_iter().map(|said| format!("{files:?} {version} {metadata}: {said}")));
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

@@ -18,6 +18,4 @@ mod support;
 mod values;
 mod workload;
 
-/// The allocator of the binary.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+use cpgen_test_allocator as _;

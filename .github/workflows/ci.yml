@@ -59,4 +59,4 @@ jobs:
       - run: |
           version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
           rustup toolchain install --profile minimal "$version"
-          cargo "+$version" package --locked --workspace --exclude cpgen-tests
+          cargo "+$version" package --locked --workspace --exclude 'cpgen-test*'

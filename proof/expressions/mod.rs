@@ -17,7 +17,7 @@ use serde_json::Value;
 use crate::go;
 use answer::{Answer, Request};
 
-trials![expressions_mean_the_same, mutants_of_expressions_mean_the_same; long: older_servers_estimate_the_same];
+trials![; long: expressions_mean_the_same, mutants_of_expressions_mean_the_same, older_servers_estimate_the_same];
 
 /// Expressions without data.
 const LITERALS: &str = include_str!("literals.txt");

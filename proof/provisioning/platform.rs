@@ -179,9 +179,12 @@ share.coordinator.state.topic.num.partitions=1
         let [own, producer, consumer] = ["", "producer.", "consumer."]
             .map(|prefix| login.lines().map(|line| format!("{prefix}{line}\n")).collect::<String>());
         let address = &self.address;
+        // With the default timeouts, a worker on a busy machine leaves its group, and the program rightly restarts its connectors.
         let text = format!(
             "{servers}\n{own}{producer}{consumer}
 group.id=connect
+session.timeout.ms=60000
+worker.sync.timeout.ms=60000
 listeners=http://{address}:8083
 plugin.path={plugins}
 key.converter=org.apache.kafka.connect.storage.StringConverter

@@ -7,6 +7,7 @@ use std::process::Command;
 
 use super::python;
 use crate::support::platform::{Objects, at, cpgen, merged, profiles};
+use crate::support::sweep;
 
 trials![every_object_of_every_profile_passes_the_schema_of_its_kind, mistakes_do_not_pass];
 
@@ -29,14 +30,14 @@ fn verdict(name: &str, stream: &str, objects: usize, version: &str) -> Result<()
 
 fn every_object_of_every_profile_passes_the_schema_of_its_kind() {
     let mut wrong = Vec::new();
-    for profile in profiles() {
-        for version in VERSIONS {
-            let values = format!("values/{profile}.yaml");
-            let rendered = cpgen(&["render", "-f", &values, "--kube-version", version], "");
-            assert_eq!(rendered.code, 0, "{}", rendered.messages);
-            let objects = rendered.text.lines().filter(|line| line.starts_with("apiVersion: ")).count();
-            wrong.extend(verdict(&profile, &rendered.text, objects, version).err());
-        }
+    let cases = profiles().into_iter().flat_map(|profile| VERSIONS.map(|version| (profile.clone(), version)));
+    // The stride is odd, so that the sample has both versions.
+    for (profile, version) in sweep::sample(cases, 9, 9) {
+        let values = format!("values/{profile}.yaml");
+        let rendered = cpgen(&["render", "-f", &values, "--kube-version", version], "");
+        assert_eq!(rendered.code, 0, "{}", rendered.messages);
+        let objects = rendered.text.lines().filter(|line| line.starts_with("apiVersion: ")).count();
+        wrong.extend(verdict(&profile, &rendered.text, objects, version).err());
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

@@ -6,6 +6,7 @@ use super::lab::Lab;
 use crate::support::binary::project;
 use crate::support::memory::{Manager, World};
 use crate::support::platform::profiles;
+use crate::support::sweep;
 
 fn carried(manifests: &[Value]) -> &Value {
     manifests.iter().find(|object| object["metadata"]["labels"]["app.kubernetes.io/name"] == "rendered-values").unwrap()
@@ -50,7 +51,7 @@ fn those_of_each_profile_render_its_objects_again() {
     let clusters = json!({ "connect": { "enabled": true, "replicas": 2, "podSecurityContext": { "runAsUser": null }, "clusters": { "b": { "replicas": 3 } } } });
     let lab = Lab::new(&[("clusters", clusters)]);
     let of_profile = |name: String| project(&format!("values/{name}")).display().to_string();
-    for name in profiles().into_iter().map(of_profile).chain(["clusters".to_owned()]) {
+    for name in sweep::sample(profiles(), 3, 1).map(of_profile).chain(["clusters".to_owned()]) {
         let mut world = World::default();
         world.apply_all(&lab.manifests(&name), Manager::ClientSide);
         let line = format!("-f {name}.yaml --accept missing-requirement");

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::lab::{Lab, annotate};
 use crate::support::memory::{End, Manager, World};
+use crate::support::sweep;
 
 const BROKERS: &str = "statefulset.apps/orders-kafka";
 const CONNECT: &str = "deployment.apps/orders-connect";
@@ -116,7 +117,7 @@ fn a_stateful_set_that_is_created_again_keeps_what_others_have_added_whenever_th
         let mut start = installed(&lab, mode);
         annotate(&mut start);
         start.settle();
-        for end in [End::Never, End::AtNewWrite] {
+        for end in [End::Never, End::AtEveryNthNewWrite(sweep::pick(3, 1, 1))] {
             let mut world = start.clone();
             let last = (0..50)
                 .map(|_| lab.run(&mut world, "-f new.yaml", end))
@@ -238,7 +239,7 @@ fn killed_before_removal(lab: &Lab, line: &str) -> World {
 fn a_resumed_plan_stops_only_the_brokers_that_it_has_named() {
     let lab = Lab::new(&[("old", json!({ "kafka": { "replicas": 5 } })), ("new", json!({}))]);
     lab.cpgen("plan change old.yaml new.yaml --output-dir plan");
-    for line in ["-f new.yaml", "plan"] {
+    for line in sweep::one_or_all("-f new.yaml", ["-f new.yaml", "plan"]) {
         let mut world = killed_before_removal(&lab, line);
         for replicas in [4, 5] {
             let mut world = world.clone();

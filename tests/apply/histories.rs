@@ -1,7 +1,7 @@
 //! Whole histories in the cluster in memory.
 //!
 //! [`killed_everywhere`] runs each kind of plan once without a fault, and then again with a kill after each call that changes something,
-//! and after each StatefulSet within a call. A kill after a read leaves the same state. [`seeded`] mixes kills with rollbacks, restarts, uninstalls, other values and other
+//! and after each StatefulSet within a call. A kill after a read leaves the same state, and samples kill less often. [`seeded`] mixes kills with rollbacks, restarts, uninstalls, other values and other
 //! programs. In all histories:
 //!
 //! - no stage is skipped: what has ended before something starts in the run without a fault has also ended before it here;
@@ -70,7 +70,7 @@ pub fn killed_everywhere(lab: &Lab, start: &World, line: &str, asks: &[&str], ta
     let (expected, story) = persist(lab, &mut calm, line, End::Never, 0);
     assert_eq!(expected.iter().map(|(name, _)| name).collect::<Vec<_>>(), asks, "{story}");
     lab.assert_complete(&calm, target, &story);
-    let (accepted, story) = persist(lab, &mut killed, line, End::AtNewWrite, 0);
+    let (accepted, story) = persist(lab, &mut killed, line, End::AtEveryNthNewWrite(sweep::pick(7, 5, 1)), 0);
     lab.assert_complete(&killed, target, &story);
     assert_eq!(accepted.iter().map(|(name, _)| name).collect::<Vec<_>>(), asks, "{story}");
     for ((name, before), (_, allowed)) in accepted.iter().zip(&expected) {
@@ -326,5 +326,5 @@ fn seeded(seeds: std::ops::Range<u64>) {
 
 #[test]
 fn seeded_histories_with_other_values_and_other_programs() {
-    seeded(0..sweep::pick(3, 8, 100));
+    seeded(0..sweep::pick(2, 4, 100));
 }

@@ -39,8 +39,8 @@ struct Strides {
 
 fn strides() -> Strides {
     match sweep::size() {
-        Size::Small => Strides { question: 4, call: 251, call_in_roll: 601, kill: 263 },
-        Size::Gate => Strides { question: 1, call: 127, call_in_roll: 307, kill: 131 },
+        Size::Small => Strides { question: 4, call: 503, call_in_roll: 1511, kill: 787 },
+        Size::Gate => Strides { question: 2, call: 251, call_in_roll: 907, kill: 397 },
         Size::Core => Strides { question: 1, call: 11, call_in_roll: 11, kill: 11 },
         Size::All => Strides { question: 1, call: 1, call_in_roll: 1, kill: 1 },
     }
@@ -353,7 +353,7 @@ fn a_scale_up_at_any_moment_makes_no_stop_harmful() {
     let command = lab.command(line);
     let calm = start.clone().run_traced(&command, None, Trace::default());
     assert!(calm.said.contains("stopping orders-kafka-1"), "{}", calm.said);
-    for moment in 0..calm.moments.len() {
+    for moment in sweep::sample(0..calm.moments.len(), 5, 3) {
         let mut world = start.clone();
         let run = world.run_disturbed(&command, moment, Event::Scale);
         assert_eq!(damage(&run, &world), None, "moment {moment}: {}", run.said);
@@ -393,16 +393,9 @@ fn a_rollback_resumes_beside_a_job_that_somebody_has_created_again() {
     let old = json!({ "platform": { "version": "7.9.2", "metadata": "kraft" } });
     let trial = Trial::new(old, json!({}), "rollback 1", Goal::Values("old")).after("-f new.yaml");
     let command = trial.lab.command(trial.line);
-    let mut killed = (1..).map(|writes| {
-        let mut world = trial.start.clone();
-        assert_eq!(world.run_with(&*command, End::AfterWrites(writes)).code, None, "the rollback runs no Job");
-        world
-    });
-    let health_job = |world: World| {
-        let job = world.of_kind("Job").map(ObjectRef::of).find(|job| job.name.contains("-health-"))?;
-        Some((job, world))
-    };
-    let (job, mut world) = killed.find_map(health_job).unwrap();
+    let mut world = trial.start.clone();
+    assert_eq!(world.run_with(&*command, End::AfterJob("-health-")).code, None, "the rollback runs no Job");
+    let job = world.of_kind("Job").map(ObjectRef::of).find(|job| job.name.contains("-health-")).unwrap();
     world.undergo(&Event::Recreate(vec![job]));
     let brokers = wanted_brokers(&world);
     let resumed = world.run_with(&*command, End::Never);

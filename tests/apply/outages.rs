@@ -52,7 +52,7 @@ impl Trial {
         let others = others.filter(is_call).map(|at| (at, true));
         let of_writes = self.writes().into_iter().flat_map(|at| [(at, false), (at, true)]);
         // The strides are odd, so that they take writes with and without an effect.
-        for (moment, has_effect) in sweep::sample(of_writes.chain(others), 9, 3) {
+        for (moment, has_effect) in sweep::sample(of_writes.chain(others), 23, 11) {
             let (outcome, world) = self.run(moment, Outage { length: MINUTE, has_effect, meanwhile: None });
             let story = format!("at {moment}, {has_effect}:\n{}", outcome.said);
             assert!(outcome.code == Some(0) && outcome.said.contains("retrying for up to"), "{story}");
@@ -153,7 +153,7 @@ fn a_look_with_a_late_answer_is_repeated() {
         kafka.slow = Some("orders-kafka-0");
     }));
     // Kafka has answered before the note, and its pods stay Ready.
-    for moment in note..eviction {
+    for moment in sweep::sample(note..eviction, 3, 1) {
         for event in [Event::Delay(MINUTE / 6, lag.clone()), Event::Sleep(MINUTE / 6, lag.clone())] {
             let outcome = trial.start.clone().run_disturbed(&trial.lab.command(trial.line), moment, event);
             assert!(outcome.code == Some(1) && outcome.deleted.is_empty(), "at {moment}: {}", outcome.said);
@@ -176,7 +176,7 @@ fn an_api_server_that_is_always_slow_stops_no_run() {
 fn a_broker_that_gets_a_partition_during_an_outage_is_drained_again() {
     let trial = Trial::new(json!({ "kafka": { "replicas": 4 } }), json!({}), APPLY);
     let mut repetitions = 0;
-    for moment in sweep::sample(trial.writes().into_iter().flat_map(|write| [write - 1, write]), 3, 1) {
+    for moment in sweep::sample(trial.writes().into_iter().flat_map(|write| [write - 1, write]), 5, 3) {
         let new_topic = Event::Edit(|world| world.drained.clear());
         let (outcome, world) =
             trial.run(moment, Outage { length: MINUTE, has_effect: false, meanwhile: Some(new_topic.into()) });

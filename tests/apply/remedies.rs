@@ -202,7 +202,7 @@ fn a_failed_job_runs_again() {
 
 #[test]
 fn a_bad_change_is_reverted_or_corrected() {
-    for mut user in sweep::sample(OWNERS, 3, 1).map(User::new) {
+    for mut user in sweep::sample(OWNERS, 5, 3).map(User::new) {
         for (remedy, values) in [("revert", "good"), ("change", "corrected")] {
             user.deliver("bad");
             for pod in user.site.world.objects.values_mut().filter(|object| object["kind"] == "Pod") {
@@ -220,7 +220,7 @@ fn a_bad_change_is_reverted_or_corrected() {
 
 #[test]
 fn a_disk_grows_in_stages() {
-    for mut user in OWNERS.map(User::new) {
+    for mut user in sweep::sample(OWNERS, 3, 1).map(User::new) {
         let before = user.site.world.clone();
         let full = json!({ "waiting": { "reason": "CreateContainerError", "message": "no space left on device" } });
         let status =
@@ -246,7 +246,8 @@ fn a_disk_grows_in_stages() {
 
 #[test]
 fn a_run_that_has_stopped_says_why_and_continues() {
-    for mut user in OWNERS.into_iter().filter(|(tool, has_runner)| *has_runner || *tool == "cpgen").map(User::new) {
+    let runs_stages = OWNERS.into_iter().filter(|(tool, has_runner)| *has_runner || *tool == "cpgen");
+    for mut user in sweep::sample(runs_stages, 2, 1).map(User::new) {
         user.site.world.pending = &["orders-kafka-3"];
         user.deliver("four");
         assert!(text(&user.status(), "/lastRun/reason").contains("no progress"), "{:#}", user.status());

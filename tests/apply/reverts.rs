@@ -59,11 +59,12 @@ fn only_the_key_adds_the_roll_and_the_right_to_evict_and_takes_the_hook_out_of_t
 #[test]
 fn it_gives_up_early_only_on_a_pod_that_crashes_and_the_revert_replaces_only_that_pod() {
     let mut site = site("argocd");
-    for (fault, words, seconds) in [
+    let cases = [
         ("crashing", "keeps failing", 0..120),
         ("pending", "no progress", 600..900),
         ("starting", "no progress", 600..900),
-    ] {
+    ];
+    for (fault, words, seconds) in cases.into_iter().take(sweep::pick(2, 2, 3)) {
         site.amend(fault, "base", &with_fault(fault));
         // Argo CD tries again.
         for _ in 0..2 {
@@ -142,7 +143,7 @@ fn it_rolls_out_the_files_of_another_cpgen_but_undoes_no_overlay() {
 
 #[test]
 fn each_broker_stops_once_although_runners_are_killed_and_overtaken() {
-    for tool in sweep::sample(TOOLS, 2, 1) {
+    for tool in sweep::one_or_all("argocd", TOOLS) {
         let mut site = site(tool);
         site.amend("restart", "base", &with_fault("none"));
         site.amend("later", "restart", &json!({ "topics": { "refunds": {} } }));
@@ -150,7 +151,9 @@ fn each_broker_stops_once_although_runners_are_killed_and_overtaken() {
         site.interrupt("restart", "1 of 4 updated");
         site.start("later");
         assert_eq!(site.lab.ends(&mut site.world, &older, 1, &["another commit"]).writes, 0);
-        let kills = (1..).take_while(|round| site.run("later", End::AfterWrites(4 * round)).code.is_none()).count();
+        let kills = (1..)
+            .take_while(|round| site.run("later", End::AfterWrites(sweep::pick(7, 7, 4) * round)).code.is_none())
+            .count();
         site.syncs("later", &[]);
         let truth = site.world.truth();
         assert!(kills > 1 && truth.harms.is_empty() && truth.stopped.len() == 4, "{kills}: {:?}", truth.stopped);

@@ -26,8 +26,7 @@ fn the_runner_rolls_a_plain_change_itself_for_a_sick_broker_or_for_batches() {
     for (is_sick, batch, text) in
         [(false, 1, "no stages"), (true, 1, "stopping orders-kafka-0"), (false, 2, "stopping orders-kafka-0")]
     {
-        let mut site = Site::new("flux");
-        site.world = World::answering();
+        let mut site = Site::empty("flux");
         site.syncs("old", &[]);
         site.amend(
             "restart",
@@ -42,7 +41,7 @@ fn the_runner_rolls_a_plain_change_itself_for_a_sick_broker_or_for_batches() {
 
 #[test]
 fn one_commit_runs_the_stages_and_a_second_passes_the_point_of_no_return() {
-    for tool in TOOLS {
+    for tool in sweep::one_or_all("argocd", TOOLS) {
         let mut site = Site::new(tool);
         let stages = ["01-new-controllers: ", "02-new-brokers: ", "-drain: ", "-remove: ", "risk[metadata]"];
         let line = site.stops("staged", &stages);
@@ -89,9 +88,9 @@ fn a_failed_stage_degrades_the_application_and_keeps_its_log() {
 #[test]
 fn a_revert_in_the_middle_takes_the_rollback() {
     // The reverted commit may have changed topics too, and another commit may have come in between.
-    for (tool, commits) in
-        [("argocd", &["upgrade"][..]), ("flux", &["upgrade-and-topic"]), ("flux", &["upgrade", "upgrade-and-topic"])]
-    {
+    let cases =
+        [("argocd", &["upgrade"][..]), ("flux", &["upgrade-and-topic"]), ("flux", &["upgrade", "upgrade-and-topic"])];
+    for (tool, commits) in sweep::sample(cases, 2, 2) {
         let mut site = Site::new(tool);
         commits.iter().for_each(|commit| site.interrupt(commit, "of 4 updated"));
         assert_eq!(site.versions(), ["8.3.0", "8.3.0"]);
@@ -156,7 +155,7 @@ fn a_runner_that_is_killed_goes_on() {
 
 #[test]
 fn an_unrelated_commit_continues_the_plan_and_the_older_runner_changes_nothing() {
-    for tool in TOOLS {
+    for tool in sweep::one_or_all("flux", TOOLS) {
         let mut site = Site::new(tool);
         let older = site.start("upgrade");
         site.interrupt("upgrade", "of 4 updated");
@@ -169,7 +168,7 @@ fn an_unrelated_commit_continues_the_plan_and_the_older_runner_changes_nothing()
 
 #[test]
 fn the_runner_stops_at_the_risks_of_a_plain_change() {
-    for tool in TOOLS {
+    for tool in sweep::one_or_all("argocd", TOOLS) {
         let mut site = Site::new(tool);
         site.syncs("plain", &["no stages"]);
         let shorter = json!({ "config": { "log.retention.ms": 86_400_000 } });
@@ -265,7 +264,7 @@ fn keys_in(report: &str) -> Vec<String> {
 #[test]
 fn diff_and_the_runner_agree_on_random_values_and_acceptances() {
     let (mut passes, mut stops) = (0, 0);
-    for seed in 0..sweep::pick(5, 10, 100) {
+    for seed in 0..sweep::pick(5, 5, 100) {
         let (mut dice, mut site) = (Dice(seed), Site::empty(TOOLS[seed as usize % 2]));
         for name in ["before", "after"] {
             let values =

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use super::histories::release;
 use super::lab::{Lab, recommended};
 use crate::support::memory::{End, Manager, World};
+use crate::support::sweep;
 
 fn kafka(own: Value) -> Value {
     json!({ "kafka": own })
@@ -120,7 +121,7 @@ fn a_folder_and_values_are_abandoned_alike() {
     let lab = Lab::new(&[("three", json!({})), ("four", kafka(json!({ "replicas": 4 })))]);
     lab.cpgen("plan change three.yaml four.yaml --output-dir up");
     lab.cpgen("plan change four.yaml three.yaml --output-dir down");
-    for first in ["up", "-f four.yaml"] {
+    for first in sweep::sample(["up", "-f four.yaml"], 2, 1) {
         let mut world = lab.installed("three");
         let said = lab.interrupt(&mut world, first, "job/orders-operations-balance");
         assert!(said.contains("interrupted: job.batch/orders-operations-balance") && world.has_moves, "{said}");

@@ -167,7 +167,7 @@ fn a_run_that_is_killed_around_the_deadline_of_its_job_goes_on_or_back() {
     let (lab, start) = slow_provisioning();
     let line = "-f topic.yaml --timeout=10m";
     let writes = lab.ends(&mut start.clone(), line, 0, &["so it runs again"]).writes;
-    for last in sweep::sample(1..writes, 5, 2) {
+    for last in sweep::sample(1..writes, 11, 5) {
         let mut killed = start.clone();
         lab.run(&mut killed, line, End::AfterWrites(last));
         let mut resumed = killed.clone();

@@ -71,7 +71,7 @@ fn a_killed_takeover_goes_on() {
 fn a_second_takeover_in_the_middle_loses_nothing() {
     let (lab, start) = release();
     let command = lab.command("plan --yes");
-    for moment in (1..start.clone().run_with(&*command, End::Never).moments.len()).step_by(sweep::pick(331, 131, 13)) {
+    for moment in (1..start.clone().run_with(&*command, End::Never).moments.len()).step_by(sweep::pick(661, 331, 13)) {
         let mut world = start.clone();
         let first = world.run_disturbed(&command, moment, Event::SecondRun(Repeated::new(command.clone()))).said;
         let said = first + &lab.ends(&mut world, "plan", 0, &[]).said;
@@ -148,7 +148,7 @@ fn the_rollback_works_from_any_point_and_the_plan_runs_again() {
     let (lab, start) = release();
     let writes = lab.ends(&mut start.clone(), "plan", 0, &[]).writes;
     for (forward, back) in
-        (12..writes).step_by(sweep::pick(67, 29, 5)).chain([usize::MAX]).zip([3, 9, 20, 40].into_iter().cycle())
+        (12..writes).step_by(sweep::pick(199, 67, 5)).chain([usize::MAX]).zip([3, 9, 20, 40].into_iter().cycle())
     {
         let mut world = start.clone();
         lab.run(&mut world, "plan", End::AfterWrites(forward));

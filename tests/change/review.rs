@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::support::binary::{Folder, Run};
+use crate::support::sweep;
 
 const BASE: &str = "name: orders; namespace: kafka; ksql: { enabled: false }; connect: { enabled: false }; restProxy: { enabled: false }";
 const OLD_VERSION: &str = "platform: { version: 7.9.2, metadata: kraft }";
@@ -95,7 +96,7 @@ fn unstaged_fails_for_stages_that_no_runner_carries_out() {
         ("kafka: { replicas: 5 }".to_owned(), "kafka: { replicas: 3 }".to_owned(), 1),
         (size("50Gi"), size("80Gi"), 1),
     ];
-    for (old, new, refused) in changes {
+    for (old, new, refused) in sweep::sample(changes, 3, 1) {
         let (old, new) = (values(&old), values(&new));
         assert_eq!(diff(&old, &new, &["--fail-on", "refused"]).code, refused, "{new}");
         let alone = diff(&old, &new, &["--fail-on", "unstaged"]);

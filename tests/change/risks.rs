@@ -1,9 +1,12 @@
 //! What `cpgen diff` says about changes that Kubernetes accepts, and that lose data in Kafka or cut off clients.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 use crate::support::binary::{Folder, project};
 use crate::support::recorded;
+use crate::support::sweep::{self, Size};
 
 /// Returns the rules and sentences of all risks between two files, without the points of no return, which `review` tests.
 fn risks(folder: &Folder, old: &str, new: &str) -> Vec<(String, String)> {
@@ -295,7 +298,10 @@ pub const RISKS: &[(&str, &str, &str, &str)] = &[
 
 #[test]
 fn changes_that_harm_are_named() {
-    for (old, new, rules, part) in RISKS {
+    // The small sample has the first case of each rule.
+    let mut tried_rules = BTreeSet::new();
+    let sampled = RISKS.iter().filter(|(_, _, rules, _)| tried_rules.insert(rules) || sweep::size() != Size::Small);
+    for (old, new, rules, part) in sampled {
         let found = between(old, new);
         let others: Vec<_> = found.iter().filter(|(other, _)| !rules.split(' ').any(|rule| rule == other)).collect();
         let has_all = rules.split(' ').all(|rule| found.iter().any(|(other, _)| other == rule));
@@ -482,7 +488,7 @@ const HARMLESS: &[(&str, &str)] = &[
 
 #[test]
 fn other_changes_pass() {
-    for (old, new) in HARMLESS {
+    for (old, new) in sweep::sample(HARMLESS, 3, 1) {
         assert_eq!(between(old, new), [], "{old} -> {new}");
     }
 }

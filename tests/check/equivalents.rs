@@ -57,14 +57,14 @@ fn findings_hold_with_renamed_images() {
     let texts = cpgen::rules::rules().map(|rule| rule.bad()).chain(mistakes.map(|line| format!("{{ {line} }}")));
     let examples = Vec::from_iter(texts.filter_map(|text| values(&text)));
     assert!(examples.len() > 200, "{}", examples.len());
-    let wrong = sweep::sample(examples.chunks(1).enumerate(), 11, 4)
+    let wrong = sweep::sample(examples.chunks(1).enumerate(), 23, 11)
         .filter_map(|(number, one)| difference(&["render", "-f", "a.yaml"], one, number));
     assert_eq!(Vec::from_iter(wrong).join("\n"), "");
 }
 
 #[test]
 fn risks_hold_with_renamed_images() {
-    let wrong = sweep::sample(RISKS.iter().enumerate(), 11, 4).filter_map(|(number, (old, new, ..))| {
+    let wrong = sweep::sample(RISKS.iter().enumerate(), 23, 11).filter_map(|(number, (old, new, ..))| {
         difference(&["diff", "a.yaml", "b.yaml"], &[old, new].map(|line| values(&file(line)).unwrap()), number)
     });
     assert_eq!(Vec::from_iter(wrong).join("\n"), "");

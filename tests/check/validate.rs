@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use crate::support::binary::{Folder, Run, executable, finish, project};
 use crate::support::report::formats;
+use crate::support::sweep;
 
 const GOOD: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: ns}\ndata: {x: z}\n";
 const BAD: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: b\ndata:\n  x: 1\ndate: {}\n";
@@ -589,7 +590,7 @@ fn memory_stays_below_the_stated_bound() {
         ("an object with a million findings", wrong_arguments(1_000_000), 1001),
         ("an open quote", format!("a: \"{}", "x\n".repeat(500_000)), 1),
     ];
-    for (what, text, findings) in texts {
+    for (what, text, findings) in sweep::sample(texts, 4, 1) {
         let folder = Folder::with(&[("x.yaml", &text), ("a.yaml", GOOD)]);
         let (validate, diff) = (["validate", "x.yaml"], ["diff", "a.yaml", "x.yaml", "--new-is", "manifests"]);
         // Comparing large files would need more memory than some machines have.

@@ -88,7 +88,7 @@ fn each_leaf_changes_the_values_or_the_report() {
                 if is_left_out || meaningless.iter().any(|end| key.ends_with(end)) || !tried.insert(key.clone()) {
                     continue;
                 }
-                if !tried.len().is_multiple_of(sweep::pick(7, 2, 1)) {
+                if !tried.len().is_multiple_of(sweep::pick(13, 5, 1)) {
                     continue;
                 }
                 let mut changed = input.clone();

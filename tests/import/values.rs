@@ -7,6 +7,7 @@ use kube_verdict::source::Source;
 
 use super::CASES;
 use crate::support::binary::project;
+use crate::support::sweep;
 
 #[test]
 fn every_shape_is_imported_rendered_and_valid() {
@@ -15,7 +16,7 @@ fn every_shape_is_imported_rendered_and_valid() {
         assert_eq!(run.code, 0, "{:?}: {}", case.files, run.stderr);
         let name = case.files[0].trim_end_matches(".yaml");
         insta::assert_snapshot!(name, format!("{}\n{}", run.stderr, run.stdout));
-        for version in ["1.30", "1.37"] {
+        for version in sweep::one_or_all("1.37", ["1.30", "1.37"]) {
             let render = folder.run(&["render", "-f", "new.yaml", "--kube-version", version]);
             assert_eq!(render.code, 0, "{:?}: {}", case.files, render.stderr);
             let verdict = folder.feed(&["validate", "--kube-version", version, "-"], render.stdout.as_bytes());

@@ -26,9 +26,9 @@ pub fn releases() -> &'static [String] {
     &ALL
 }
 
-/// Returns the releases that sweeps try. The small sample has the first and the last one.
+/// Returns the releases that sweeps try. The small sample has the last one, and the gate's has all.
 pub fn sampled_releases() -> impl Iterator<Item = &'static String> {
-    sweep::sample(releases(), releases().len() - 1, 1)
+    sweep::sample(releases().iter().rev(), releases().len(), 1)
 }
 
 fn listed() -> Vec<String> {

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::shared::Running;
 use crate::support::platform::Objects;
+use crate::support::sweep;
 
 /// The site of a call is the command, the lines of all its callers, and its first arguments. It fails if that begins with `failing`.
 const SABOTAGE: &str = r#"
@@ -68,7 +69,7 @@ fn sabotage(objects: &Objects, workload: &Value, files: &[(&str, &str)], prepare
     // One question to another server may fail, because that server may be down.
     let sites =
         BTreeSet::from_iter(sites.lines().map(|site| if site.starts_with("timeout ") { "timeout " } else { site }));
-    sites.iter().for_each(|site| start(site));
+    sweep::sample(&sites, 5, 2).for_each(|site| start(site));
     sites.iter().map(|site| site.split(' ').next().unwrap().to_owned()).collect()
 }
 

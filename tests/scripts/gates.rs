@@ -3,6 +3,7 @@
 
 use crate::scripts::Pod;
 use crate::support::platform::Objects;
+use crate::support::sweep;
 
 /// Replaces the network for the scripts that source `jolokia.sh`. `functions` override the defaults: all is well.
 pub fn with_network(pod: &Pod, functions: &str) {
@@ -114,7 +115,7 @@ const OF_POOL: [(&str, &str); 3] =
 
 #[test]
 fn pools_that_get_there_together_stop_in_different_turns() {
-    for epoch in [1000, 1007, 1014, 1029] {
+    for epoch in sweep::sample([1000, 1007, 1014, 1029], 4, 2) {
         let mut stops = [0, 1, 2].map(|turn| {
             let pod = brokers();
             pod.0.write("etc/live/turn", format!("{turn} 3 20\n"));

@@ -2,6 +2,7 @@
 
 use crate::scripts::Pod;
 use crate::scripts::gates::{waited, with_network};
+use crate::support::sweep;
 
 const ENV: [(&str, &str); 3] = [("CPGEN_JOLOKIA_PORT", "1"), ("CPGEN_READY_PORT", "1"), ("CPGEN_HOLD_SECONDS", "180")];
 
@@ -83,7 +84,7 @@ fn combined_nodes_of_a_removed_platform_stop_in_one_second_after_other_brokers()
 #[test]
 fn a_combined_node_of_a_platform_that_stays_waits_for_its_peers() {
     let for_a_moment = "((SECONDS > 10)) || [ $5 = 127.0.0.1 ]";
-    for names in [ALL_NAMES, NO_DNS, for_a_moment] {
+    for names in sweep::sample([for_a_moment, ALL_NAMES, NO_DNS], 3, 1) {
         let pod = member(names, "3", "is_open() { [ $1 != a.quorum ]; }");
         assert_eq!(signalled(&pod, 3000), None, "{names}");
         assert!(pod.0.read("waited").trim().parse::<u32>().unwrap() >= 180, "{names}");

@@ -14,9 +14,11 @@ case $1 in
   logs) { [[ $* == *--previous* ]] && cat "pods/$2/previous" || cat "pods/$2/log" || true; } 2>/dev/null ;;
   exec)
     root=$PWD/pods/$2
+    # bash reads a pipe byte by byte, which would take most of the time of these tests. `scripts::receiver` has real pipes.
+    input=input-$$
     words=()
     while [ "$1" != -- ]; do
-      [ "$1" != --stdin ] || mapfile -td '' words
+      [ "$1" != --stdin ] || { cat >"$input" && mapfile -td '' words <"$input"; }
       shift
     done
     # The script and its arguments are the input of the command, or else the command itself.
@@ -39,7 +41,8 @@ case $1 in
       changed+=("${word//@ROOT@/$root}")
     done
     ((${#words[@]})) || PATH=$PWD/coreutils exec "${changed[@]}"
-    printf '%s\0' "${changed[@]}" | PATH=$PWD/coreutils "${command[@]}"
+    printf '%s\0' "${changed[@]}" >"$input"
+    PATH=$PWD/coreutils exec "${command[@]}" <"$input"
     ;;
   *) echo "status has called: kubectl $*" >&2 && exit 1 ;;
 esac

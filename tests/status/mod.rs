@@ -164,7 +164,7 @@ fn an_external_kafka_is_not_judged() {
 
 #[test]
 fn platforms_of_earlier_releases_are_read() {
-    for release in ["b263353", "e6a9441", "9df425b4", "6764a5bd", "106782ae", "a1f136af"] {
+    for release in crate::releases::sampled_releases() {
         for kind in ["kraft", "zookeeper"] {
             let mut site = Site::of_objects(Folder::new(), crate::support::recorded::objects(release, kind));
             // These values require zones.

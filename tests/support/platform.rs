@@ -6,6 +6,7 @@ use std::process::{Command, Stdio};
 use serde_json::{Map, Value, json};
 
 use super::binary::{executable, project, repository};
+use super::corridor;
 
 /// The result of a run.
 pub struct Run {
@@ -54,6 +55,14 @@ impl Objects {
     /// Renders `values`.
     pub fn of(values: &Value) -> Objects {
         Objects::by(&["render", "-f", "-", "-o", "json"], &values.to_string())
+    }
+
+    /// Renders `values` in this process, which takes half the time. Returns the errors if they are refused.
+    pub fn built(values: &Value) -> Result<Objects, String> {
+        match corridor::rendered(&values.to_string()) {
+            Ok(checked) => Ok(Objects(checked.objects().iter().map(|object| object.value.clone()).collect())),
+            Err(findings) => Err(format!("{values}\n{}", cpgen::terminal::report(&findings.sorted(), false))),
+        }
     }
 
     /// Renders a profile.

@@ -41,6 +41,14 @@ pub fn sample<T>(cases: impl IntoIterator<Item = T>, small: usize, gate: usize) 
     cases.into_iter().step_by(pick(small, gate, 1))
 }
 
+/// Returns `sampled` outside the long run, and all cases in it. It suits tests that share their cases out among themselves.
+pub fn one_or_all<T, const N: usize>(sampled: T, all: [T; N]) -> Vec<T> {
+    match size() {
+        Size::Small | Size::Gate => vec![sampled],
+        Size::Core | Size::All => all.into(),
+    }
+}
+
 /// Returns the configuration of a property test that has `count` cases in the long run. There, each run draws other cases.
 pub fn random_cases(count: u32) -> ProptestConfig {
     let (cases, rng_seed) =

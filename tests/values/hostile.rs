@@ -887,7 +887,7 @@ fn texts() -> Vec<Field> {
 
 /// A field gets every n-th of its words.
 fn stride() -> usize {
-    sweep::pick(23, 7, 1)
+    sweep::pick(47, 23, 1)
 }
 
 /// Returns the words to try in each field. If all components have a field, each component tries a part of the words.
@@ -968,7 +968,7 @@ fn sorted(results: Vec<Vec<Fate>>) -> (usize, Vec<(String, Vec<Value>)>) {
 #[test]
 fn plain_words_stay_the_text_that_they_are() {
     let fields: Vec<Field> = texts().into_iter().filter(|field| field.kind == Kind::Text).collect();
-    let stride = sweep::pick(61, 23, 7);
+    let stride = sweep::pick(127, 61, 7);
     let results: Vec<Vec<Fate>> = fields
         .par_iter()
         .enumerate()

@@ -11,6 +11,8 @@ use kube_verdict::source::{Findings, Place, Source};
 use proptest::prelude::*;
 use serde::Deserialize;
 
+use crate::support::sweep;
+
 #[derive(Debug, Default, Deserialize, PartialEq)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 struct Sample {
@@ -282,7 +284,7 @@ fn hostile_files_end_in_a_finding() {
         (format!("{{{}", "? ".repeat(2_000_000)), ""),
         (format!("- [{}", "a: 1,".repeat(800_000)), ""),
     ];
-    for (text, rule) in files {
+    for (text, rule) in sweep::sample(files, 3, 1) {
         let head: String = text.chars().take(20).collect();
         let result = parse(&Source::new("v.yaml", text));
         println!("{head:?} {:?}", result.as_ref().err().map(|f| f.clone().sorted()[0].rule));

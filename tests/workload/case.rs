@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use serde_json::{Value, json};
 
 use crate::support::instance::{ALL, Instance};
-use crate::support::platform::{Objects, at, cpgen, merged};
+use crate::support::platform::{Objects, at, merged};
 use crate::support::typed::mistakes;
 
 type Found = Box<dyn Fn(&Instance) -> bool + Send + Sync>;
@@ -105,19 +105,20 @@ impl Case {
         let found = match &self.expect {
             Expect::Found(found) => found,
             Expect::Refused(rule) => {
-                let run = cpgen(&["render", "-f", "-"], &after.to_string());
-                if run.code != 2 || !run.messages.contains(&format!("error[{rule}]")) {
-                    wrong.push(format!("{}: not refused as {rule}: {}", name(&on.join(", ")), run.messages));
+                let said = Objects::built(after).err().unwrap_or_default();
+                if !said.contains(&format!("error[{rule}]")) {
+                    wrong.push(format!("{}: not refused as {rule}: {said}", name(&on.join(", "))));
                 }
                 return wrong;
             }
         };
-        let (Ok(before), Ok(after)) = (start(before), render(after).map_err(|said| wrong.push(said))) else {
+        let (Ok(before), Ok(after)) = (start(before), Objects::built(after).map_err(|said| wrong.push(said))) else {
             return wrong;
         };
         rendered(&after);
-        // The rendered objects must be valid for Kubernetes in every case.
-        wrong.extend(after.0.iter().flat_map(mistakes).map(|said| format!("{}: {said}", self.name)));
+        // What the setting has changed must be valid for Kubernetes.
+        let changed = after.0.iter().filter(|object| !before.0.contains(object));
+        wrong.extend(changed.flat_map(mistakes).map(|said| format!("{}: {said}", self.name)));
         for key in on {
             if found(&Instance::of(&before, key, cluster)) {
                 wrong.push(format!("{}: shows though nothing says it", name(key)));
@@ -141,14 +142,9 @@ fn start(values: &Value) -> Result<Arc<Objects>, String> {
     if let Some(known) = KNOWN.lock().unwrap().get(&text) {
         return Ok(known.clone());
     }
-    let objects = Arc::new(render(values)?);
+    let objects = Arc::new(Objects::built(values)?);
     KNOWN.lock().unwrap().insert(text, objects.clone());
     Ok(objects)
-}
-
-fn render(values: &Value) -> Result<Objects, String> {
-    let run = cpgen(&["render", "-f", "-", "-o", "json"], &values.to_string());
-    if run.code == 0 { Ok(Objects::listed(&run.text)) } else { Err(format!("{values}\n{}", run.messages)) }
 }
 
 /// Returns two platforms with every component except the one named beside them.

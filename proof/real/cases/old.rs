@@ -17,7 +17,7 @@ const REAL: Shape = Shape::Real(Shared::Nothing);
 
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
-    Case { name: "old::6_1", shape: REAL, when: When::Gate, run: |stand| operated(stand, Line::V6_1) },
+    Case { name: "old::6_1", shape: REAL, when: When::Long, run: |stand| operated(stand, Line::V6_1) },
     Case { name: "old::6_2", shape: REAL, when: When::LongNewest, run: |stand| operated(stand, Line::V6_2) },
     Case { name: "old::7_4", shape: REAL, when: When::LongNewest, run: |stand| operated(stand, Line::V7_4) },
 ];

@@ -70,7 +70,7 @@ fn each_node_gets_its_new_disk_once() {
 fn after_a_kill_the_run_resumes_and_a_revert_needs_its_own_keys() {
     let (lab, mut start) = edited(Layout::Combined, Shape::Usual, BROKERS, fast());
     let line = with_keys(&lab, &mut start, "-f new.yaml");
-    for writes in sweep::sample(1..=lab.ends(&mut start.clone(), &line, 0, &[]).writes, 23, 7) {
+    for writes in sweep::sample(1..=lab.ends(&mut start.clone(), &line, 0, &[]).writes, 37, 13) {
         let mut killed = start.clone();
         assert_eq!(lab.run(&mut killed, &line, End::AfterWrites(writes)).code, None);
         let mut world = killed.clone();

@@ -100,7 +100,7 @@ impl Shift<'_> {
 }
 
 fn try_sample(layout: Layout) {
-    let count = sweep::pick(1, 2, 20);
+    let count = sweep::pick(1, 1, 20);
     let mut complaints = Vec::new();
     // In the small sample, each shape has one of the layouts.
     let is_tried =

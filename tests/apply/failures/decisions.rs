@@ -156,10 +156,10 @@ fn slim(world: &mut World) {
 fn is_tried(number: usize, faults: &Faults, is_usual: bool) -> bool {
     let stride = match (faults.len(), is_usual) {
         (0, _) => 1,
-        (2, true) => sweep::pick(37, 7, 1),
-        (2, false) => sweep::pick(211, 41, 1),
+        (2, true) => sweep::pick(79, 23, 1),
+        (2, false) => sweep::pick(421, 127, 1),
         (_, true) => 1,
-        (_, false) => sweep::pick(7, 1, 1),
+        (_, false) => sweep::pick(13, 5, 1),
     };
     number.is_multiple_of(stride)
 }

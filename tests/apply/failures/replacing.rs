@@ -5,6 +5,7 @@ use std::time::Duration;
 use super::*;
 use crate::apply::lab::wanted;
 use crate::support::memory::{End, Event, Moment, Repeated, text};
+use crate::support::sweep;
 
 /// A broker and a leading voter of each layout, with the PVCs that go.
 const NODES: [(Layout, &str, &str); 5] = [
@@ -42,7 +43,7 @@ fn a_disk_goes_once_wherever_the_run_is_killed() {
         let whole = lab.ends(&mut world, &line, 0, &["has all its data back"]);
         assert!(world.truth().partitions.iter().all(|partition| partition.in_sync.len() == 3), "{}", whole.said);
         assert_erased(&mut world, claims, &whole.said);
-        for writes in sweep::sample(1..=whole.writes, 3, 1) {
+        for writes in sweep::sample(1..=whole.writes, 5, 3) {
             let mut world = start.clone();
             assert_eq!(lab.run(&mut world, &line, End::AfterWrites(writes)).code, None);
             world.settle();
@@ -76,7 +77,7 @@ fn ctrl_c_and_any_other_run_let_the_node_start_on_its_old_disk() {
 
 #[test]
 fn no_pvc_goes_if_a_peer_fails_at_the_stop_or_the_node_falls_silent() {
-    for (layout, words, claims) in NODES {
+    for (layout, words, claims) in sweep::sample(NODES, 3, 2) {
         let (lab, mut start) = platform(layout, Shape::Usual);
         let line = accepted(&lab, &mut start, words);
         let own = start.truth().find(words.split(' ').next().unwrap()).unwrap();

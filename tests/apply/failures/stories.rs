@@ -4,6 +4,7 @@ use super::*;
 use crate::apply::lab::{start_pod, start_watcher, wanted};
 use crate::support::binary::project;
 use crate::support::memory::{End, Manager};
+use crate::support::sweep;
 
 const SET: &str = "statefulset.apps/orders-kafka";
 const ALL_WAIVERS: &str = "--accept needed-pod,unchecked-stop";
@@ -132,10 +133,10 @@ fn the_only_copy_of_the_schemas_stays() {
 
 #[test]
 fn a_pod_that_the_change_has_broken_blocks_the_others_until_it_is_replaced() {
-    for (number, layout) in LAYOUTS.into_iter().enumerate() {
+    const FAULTS: [&str; 3] = ["starting", "crashing", "pending"];
+    for (layout, sampled_fault) in LAYOUTS.into_iter().zip(FAULTS) {
         let (lab, start) = platform(layout, Shape::Usual);
-        // Outside the long run, each layout has another fault.
-        for fault in sweep::sample(["starting", "crashing", "pending"].into_iter().cycle().skip(number).take(3), 3, 3) {
+        for fault in sweep::one_or_all(sampled_fault, FAULTS) {
             let (mut world, line) = (start.clone(), breaking(fault));
             let restart = format!("restart orders-kafka-1 {ALL_WAIVERS},unhealthy");
             for (line, stopped) in
@@ -163,7 +164,7 @@ fn a_pod_that_the_change_has_broken_blocks_the_others_until_it_is_replaced() {
 fn a_kill_at_any_write_does_not_let_a_bad_change_spread() {
     let (lab, start) = platform(Layout::Combined, Shape::Usual);
     let line = format!("{} {ALL_WAIVERS}", breaking("starting"));
-    for writes in 1..=lab.run(&mut start.clone(), &line, End::Never).writes {
+    for writes in sweep::sample(1..=lab.run(&mut start.clone(), &line, End::Never).writes, 5, 2) {
         let mut world = start.clone();
         lab.run(&mut world, &line, End::AfterWrites(writes));
         lab.ends(&mut world, &line, 1, &["worked before this change"]);

@@ -388,12 +388,9 @@ fn every_key_shows() {
         .filter_map(|case| {
             let before = merged(&platform(), &case.with);
             // If the values without the setting are invalid, there is nothing to compare with.
-            let start = starts.entry(before.to_string()).or_insert_with_key(|values| {
-                let said = cpgen(&["render", "-f", "-", "-o", "json"], values);
-                (said.code == 0).then(|| Objects::listed(&said.text))
-            });
+            let start = starts.entry(before.to_string()).or_insert_with(|| Objects::built(&before).ok());
             let shows_before = start.as_ref().is_some_and(case.found);
-            let shows_after = (case.found)(&Objects::of(&merged(&before, &case.set)));
+            let shows_after = (case.found)(&Objects::built(&merged(&before, &case.set)).unwrap());
             (shows_before || !shows_after).then(|| format!("{}: before {shows_before}, after {shows_after}", case.set))
         })
         .collect();

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::{open_risks, plan, stages};
 use crate::support::platform::{at, merged};
+use crate::support::sweep;
 
 /// Returns the line with the help of a refusal that has these words.
 #[track_caller]
@@ -37,7 +38,7 @@ fn the_printed_values_give_brokers_a_new_disk() {
         (combined(), "kafka.storage", "disk1"),
     ] {
         let old = merged(&base, &at(storage, json!({ disk: { "class": "slow", "size": "20Gi" } })));
-        for edit in [json!({ "class": "fast" }), json!({ "size": "10Gi" })] {
+        for edit in sweep::sample([json!({ "class": "fast" }), json!({ "size": "10Gi" })], 2, 1) {
             let mut new = merged(&old, &at(storage, json!({ disk: edit })));
             let page = plan(&old.to_string(), &new.to_string(), &[]).0.read("plan/01-replace-disks/README.md");
             let help = page.lines().find(|line| line.contains(&format!("in {storage}, write"))).unwrap();

@@ -79,7 +79,7 @@ fn random_plans_run_no_third_image() {
         ("8.1.0", "kraft"),
         ("8.3.0", "kraft"),
     ];
-    for seed in 0..sweep::pick(3, 8, 100) {
+    for seed in 0..sweep::pick(2, 4, 100) {
         let mut random = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32]);
         let mut pick = |count: usize| random.next_u32() as usize % count;
         let first = pick(LINES.len() - 1);

@@ -100,6 +100,10 @@ pub enum End {
     AfterWrites(usize),
     /// It is killed after the first call with a change that no such run has made before, or within it after a StatefulSet.
     AtNewWrite,
+    /// Like [`End::AtNewWrite`], but only at every nth such change.
+    AtEveryNthNewWrite(usize),
+    /// It is killed when it has created a Job with this text in its name.
+    AfterJob(&'static str),
     /// It is killed after this many applies of manifests that are no dry run.
     AfterApplies(usize),
     /// The user presses Ctrl-C when it has printed this text.

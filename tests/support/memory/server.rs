@@ -220,8 +220,13 @@ impl State {
         let spec = |object: &Value| {
             if name.kind == "job" { object["spec"]["suspend"].clone() } else { object["spec"].clone() }
         };
-        // Only this kind of run needs the checksum, which takes long for a jar.
-        let noted = object.as_ref().filter(|_| self.end == End::AtNewWrite);
+        let kill_stride = match self.end {
+            End::AtNewWrite => Some(1),
+            End::AtEveryNthNewWrite(stride) => Some(stride),
+            _ => None,
+        };
+        // Only these runs need the checksum, which takes long for a jar.
+        let noted = object.as_ref().filter(|_| kill_stride.is_some());
         let content = noted.map(|object| checksum(&json!([spec(object), object["data"], object["binaryData"]])));
         // After the record that ends a plan, the same command would be a new run.
         let is_last = object.as_ref().is_some_and(|object| object["data"]["stage"] == "")
@@ -234,10 +239,16 @@ impl State {
         if has_changed && name.kind != "lease" {
             self.writes += 1;
             let write = format!("{name} {content:?}");
-            self.has_new_write =
-                self.end == End::AtNewWrite && !is_last && self.world.known_writes.insert(write) || self.has_new_write;
-            self.is_dead =
-                self.has_new_write && name.kind == "statefulset" || self.end == End::AfterWrites(self.writes);
+            if let Some(stride) = kill_stride.filter(|_| !is_last)
+                && self.world.known_writes.insert(write)
+            {
+                self.has_new_write |= self.world.known_writes.len().is_multiple_of(stride);
+            }
+            let is_awaited_job =
+                matches!(self.end, End::AfterJob(part) if name.kind == "job" && name.name.contains(part));
+            self.is_dead = self.has_new_write && name.kind == "statefulset"
+                || self.end == End::AfterWrites(self.writes)
+                || is_awaited_job;
         }
         Ok(())
     }
