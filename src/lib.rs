@@ -16,6 +16,7 @@ pub mod commands;
 pub mod emit;
 mod host;
 pub mod import;
+mod key_help;
 pub mod manifest;
 pub mod model;
 pub mod monitoring;

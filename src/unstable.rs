@@ -17,3 +17,9 @@ pub fn look(kubectl: &dyn Kubectl, namespace: &str, platform: &str) -> Result<Pl
 pub fn scrub_first_text(text: &str) -> Option<String> {
     crate::passwords::scrub_first_text(text)
 }
+
+/// Returns each example that an error or `cpgen explain` can show, as a values file.
+pub fn examples() -> Vec<String> {
+    let examples = crate::key_help::all_examples();
+    examples.iter().filter(|example| example.has_values()).map(|example| example.as_file()).collect()
+}

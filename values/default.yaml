@@ -203,8 +203,11 @@ zookeeper:
     enabled: true
     # The port that Prometheus scrapes.
     port: 9404
-    # Configuration file of the JMX exporter, as YAML. Unset: cpgen's own rules.
+    # The whole configuration file of the JMX exporter, as YAML. It replaces cpgen's own rules, which its alerts
+    # and dashboards need. To add rules, use `extraRules`.
     rules: null
+    # MBeans and rules in addition to cpgen's own, under a name that you choose. They restart no pods.
+    extraRules: {}
   # Which nodes pods may run on, and how pods are spread over nodes and zones.
   placement:
     # Run each pod of this component on its own node (`kubernetes.io/hostname`).
@@ -475,8 +478,11 @@ kraft:
     enabled: true
     # The port that Prometheus scrapes.
     port: 9404
-    # Configuration file of the JMX exporter, as YAML. Unset: cpgen's own rules.
+    # The whole configuration file of the JMX exporter, as YAML. It replaces cpgen's own rules, which its alerts
+    # and dashboards need. To add rules, use `extraRules`.
     rules: null
+    # MBeans and rules in addition to cpgen's own, under a name that you choose. They restart no pods.
+    extraRules: {}
   # Which nodes pods may run on, and how pods are spread over nodes and zones.
   placement:
     # Run each pod of this component on its own node (`kubernetes.io/hostname`).
@@ -749,6 +755,9 @@ kafka:
     # controller that has fallen behind turns not Ready. Changing it restarts the controllers or ZooKeeper,
     # whose probes then run every 5 seconds.
     closeBudget: false
+  # Load `traffic.jar` into each broker. It keeps the last minute of the metrics about clients, from which
+  # `cpgen status` finds their errors. Changing it restarts the brokers.
+  trafficAgent: true
   # A Job that spreads the partitions over the brokers. Plans that move partitions take their throttle from here
   # too.
   rebalance:
@@ -819,8 +828,11 @@ kafka:
     enabled: true
     # The port that Prometheus scrapes.
     port: 9404
-    # Configuration file of the JMX exporter, as YAML. Unset: cpgen's own rules.
+    # The whole configuration file of the JMX exporter, as YAML. It replaces cpgen's own rules, which its alerts
+    # and dashboards need. To add rules, use `extraRules`.
     rules: null
+    # MBeans and rules in addition to cpgen's own, under a name that you choose. They restart no pods.
+    extraRules: {}
   # Which nodes pods may run on, and how pods are spread over nodes and zones.
   placement:
     # Run each pod of this component on its own node (`kubernetes.io/hostname`).
@@ -1013,8 +1025,11 @@ schemaRegistry:
     enabled: true
     # The port that Prometheus scrapes.
     port: 9404
-    # Configuration file of the JMX exporter, as YAML. Unset: cpgen's own rules.
+    # The whole configuration file of the JMX exporter, as YAML. It replaces cpgen's own rules, which its alerts
+    # and dashboards need. To add rules, use `extraRules`.
     rules: null
+    # MBeans and rules in addition to cpgen's own, under a name that you choose. They restart no pods.
+    extraRules: {}
   # Which nodes pods may run on, and how pods are spread over nodes and zones.
   placement:
     # Run each pod of this component on its own node (`kubernetes.io/hostname`).
@@ -1219,8 +1234,11 @@ connect:
     enabled: true
     # The port that Prometheus scrapes.
     port: 9404
-    # Configuration file of the JMX exporter, as YAML. Unset: cpgen's own rules.
+    # The whole configuration file of the JMX exporter, as YAML. It replaces cpgen's own rules, which its alerts
+    # and dashboards need. To add rules, use `extraRules`.
     rules: null
+    # MBeans and rules in addition to cpgen's own, under a name that you choose. They restart no pods.
+    extraRules: {}
   # Which nodes pods may run on, and how pods are spread over nodes and zones.
   placement:
     # Run each pod of this component on its own node (`kubernetes.io/hostname`).
@@ -1415,8 +1433,11 @@ restProxy:
     enabled: true
     # The port that Prometheus scrapes.
     port: 9404
-    # Configuration file of the JMX exporter, as YAML. Unset: cpgen's own rules.
+    # The whole configuration file of the JMX exporter, as YAML. It replaces cpgen's own rules, which its alerts
+    # and dashboards need. To add rules, use `extraRules`.
     rules: null
+    # MBeans and rules in addition to cpgen's own, under a name that you choose. They restart no pods.
+    extraRules: {}
   # Which nodes pods may run on, and how pods are spread over nodes and zones.
   placement:
     # Run each pod of this component on its own node (`kubernetes.io/hostname`).
@@ -1662,8 +1683,11 @@ ksql:
     enabled: true
     # The port that Prometheus scrapes.
     port: 9404
-    # Configuration file of the JMX exporter, as YAML. Unset: cpgen's own rules.
+    # The whole configuration file of the JMX exporter, as YAML. It replaces cpgen's own rules, which its alerts
+    # and dashboards need. To add rules, use `extraRules`.
     rules: null
+    # MBeans and rules in addition to cpgen's own, under a name that you choose. They restart no pods.
+    extraRules: {}
   # Which nodes pods may run on, and how pods are spread over nodes and zones.
   placement:
     # Run each pod of this component on its own node (`kubernetes.io/hostname`).
@@ -1949,8 +1973,11 @@ controlCenter:
     enabled: false
     # The port that Prometheus scrapes.
     port: 9404
-    # Configuration file of the JMX exporter, as YAML. Unset: cpgen's own rules.
+    # The whole configuration file of the JMX exporter, as YAML. It replaces cpgen's own rules, which its alerts
+    # and dashboards need. To add rules, use `extraRules`.
     rules: null
+    # MBeans and rules in addition to cpgen's own, under a name that you choose. They restart no pods.
+    extraRules: {}
   # Which nodes pods may run on, and how pods are spread over nodes and zones.
   placement:
     # Run each pod of this component on its own node (`kubernetes.io/hostname`).
@@ -2349,6 +2376,10 @@ naming:
   # Names, selectors and folders of nodes that another program has made, for `kafka`, `kafka-POOL` and `kraft`.
   # `cpgen import bitnami --in-place` writes them. They must never change.
   keep: {}
+
+# Your own manifests, such as an ExternalSecret. They are validated, labelled, patched and pruned with the
+# platform. A Secret may have no data.
+extraObjects: []
 
 # Patches for rendered objects, for fields that have no setting.
 patches: []

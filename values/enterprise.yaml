@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=values.schema.json
-# The enterprise edition for production, with Control Center, on three nodes or more. Only pods in the cluster can
-# connect. Put your license into a Secret, or remove `license` for a trial of 30 days.
+# The enterprise edition with Control Center, on three nodes or more. There is no TLS and no authentication, so every pod in
+# the cluster can read and write every topic. Put your license into a Secret, or remove `license` for a trial of 30 days.
 # This edition has never run with cpgen, so try it on a test cluster first.
 name: orders
 namespace: streaming
@@ -9,6 +9,9 @@ platform:
   version: 8.3.2
   edition: enterprise
   license: { secret: confluent-license, key: license.txt }
+
+security:
+  restrictJolokia: true # other pods can read only the numbers that probes need
 
 kraft:
   replicas: 3

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=values.schema.json
-# Kafka on one small node, for trying it out: each component has one pod, and there is no second copy of your data.
+# Kafka on one small node, for trying it out: one pod for each component, no second copy of your data, and no TLS.
 # Kafka takes 2.25 GiB of memory, and 1 GiB more with topics or users. With all components below, it is 6.75 GiB.
 name: cp
 

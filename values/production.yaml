@@ -1,11 +1,14 @@
 # yaml-language-server: $schema=values.schema.json
-# Kafka for production: three controllers and three brokers on three nodes or more, community edition. Only pods in the
-# cluster can connect. `cpgen explain kafka.listeners` tells how to add TLS, SASL and access from outside.
+# Kafka for production on a trusted network: there is no TLS and no authentication, so every pod in the cluster can read and
+# write every topic. The preset `secure` has both. Three controllers and three brokers on three nodes or more, community edition.
 name: orders
 namespace: streaming
 
 platform:
   version: 8.3.2
+
+security:
+  restrictJolokia: true # other pods can read only the numbers that probes need
 
 kraft:
   replicas: 3

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=values.schema.json
-# A streaming demo for one small node. A sidecar of Connect writes sample tweets to a file, and a connector sends them
-# to the topic `tweets`. KSQL copies those with #kafka to `tweets-about-kafka`, and counts them in `tweets-by-author`.
+# A streaming demo for one small node, without TLS. A sidecar of Connect writes sample tweets to a file, and a connector
+# sends them to the topic `tweets`. KSQL copies those with #kafka to `tweets-about-kafka`, and counts them in `tweets-by-author`.
 name: tweets
 namespace: tweets
 

@@ -1,12 +1,16 @@
 # yaml-language-server: $schema=values.schema.json
-# Confluent Platform 7.9, the last with ZooKeeper: three ZooKeeper servers and three brokers with two disks each, on three
-# nodes or more. Only pods in the cluster can connect. For a new cluster, take the preset `production`.
+# Confluent Platform 7.9, the last with ZooKeeper. There is no TLS and no authentication, so every pod in the cluster can read
+# and write every topic. Three ZooKeeper servers and three brokers with two disks each, on three nodes or more. For a new
+# cluster, take the preset `production`.
 name: orders
 namespace: streaming
 
 platform:
   version: 7.9.11
   metadata: zookeeper
+
+security:
+  restrictJolokia: true # other pods can read only the numbers that probes need
 
 # Disks have the default StorageClass of the cluster. Add `class: NAME` beside a size for another one.
 zookeeper:

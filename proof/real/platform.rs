@@ -32,7 +32,7 @@ impl Platform {
         let mut own = vec!["-f".to_string(), file];
         own.extend(arguments.iter().map(|argument| argument.to_string()));
         own.extend(["-n".to_string(), namespace.to_string()]);
-        let name = if matches!(profile, "quickstart" | "default" | "laptop") { "cp" } else { "orders" };
+        let name = if matches!(profile, "quickstart" | "default" | "laptop" | "classic") { "cp" } else { "orders" };
         Platform { name: name.to_string(), namespace: namespace.to_string(), arguments: own, is_server_side: false }
     }
 

@@ -44,6 +44,7 @@ const EXAMPLES: &[(&str, &[&str])] = &[
     ("show connections", &["-f orders.yaml"]),
     ("show client", &["shop -f orders.yaml -o java"]),
     ("show images", &["-f orders.yaml"]),
+    ("show programs", &["-f orders.yaml"]),
     ("show requirements", &["-f orders.yaml"]),
     ("show resources", &["-f orders.yaml"]),
     ("show diagram", &["-f orders.yaml > orders.svg"]),

@@ -399,6 +399,16 @@ pub enum Show {
         /// Path of the template to print: `kafka/start.sh`.
         path: Option<String>,
     },
+    /// Print each script and jar that runs in the pods, with its purpose and digest, for a security review.
+    #[command(after_help = examples::of("show programs"))]
+    Programs {
+        /// The files and flags that set values.
+        #[command(flatten)]
+        input: Input,
+        /// Print JSON, which also names the ConfigMaps.
+        #[arg(long)]
+        json: bool,
+    },
 }
 
 /// The output formats of `cpgen show requirements`.
@@ -458,6 +468,8 @@ pub enum Preset {
     Kraft,
     /// A demo for one small node: a connector brings tweets, and ksqlDB filters and counts them.
     Tweets,
+    /// The six components of cp-helm-charts, with ZooKeeper, node ports and exporters. For tests on three nodes.
+    Classic,
 }
 
 #[cfg_attr(doc, doc = "`cpgen explain`.")]

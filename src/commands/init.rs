@@ -8,15 +8,16 @@ use kube_verdict::source::{Findings, visible};
 use super::schema::TITLE;
 use super::{Failure, Output, input, json_schema};
 use crate::cli::{Init, Input, Preset};
+use crate::key_help::read_values;
 use crate::model::part::format::ClusterId;
-use crate::model::{FORMATS, Values};
-use crate::values::{read, text_scalar};
+use crate::values::text_scalar;
 
 const LAPTOP: &str = include_str!("../../values/laptop.yaml");
 const PRODUCTION: &str = include_str!("../../values/production.yaml");
 const SECURE: &str = include_str!("../../values/secure.yaml");
 const ENTERPRISE: &str = include_str!("../../values/enterprise.yaml");
 const ZOOKEEPER: &str = include_str!("../../values/zookeeper.yaml");
+const CLASSIC: &str = include_str!("../../values/classic.yaml");
 const TWEETS: &str = include_str!("../../values/tweets.yaml");
 
 /// Runs `cpgen init`.
@@ -59,14 +60,12 @@ fn starter(args: &Init) -> Result<String, Failure> {
         Preset::Enterprise | Preset::Kraft => ENTERPRISE,
         Preset::Zookeeper => ZOOKEEPER,
         Preset::Tweets => TWEETS,
+        Preset::Classic => CLASSIC,
     };
     let mut findings = Findings::default();
     let flags = Input { name: Some(args.name.clone()), namespace: args.namespace.clone(), ..Input::default() };
     let tree = input::tree(&flags, &mut findings)?;
-    read::<Values>(&tree, &FORMATS, &mut findings);
-    if findings.has_errors() {
-        return Err(findings.into());
-    }
+    read_values(&tree, &mut findings)?;
     let mut text = String::from("# yaml-language-server: $schema=values.schema.json\n");
     let has_all_components = matches!(args.preset, Preset::Quickstart | Preset::Kraft);
     for line in preset.lines() {

@@ -10,11 +10,12 @@ use kube_verdict::verdict::Exceptions;
 
 use super::{Failure, Output};
 use crate::cli::Input;
-use crate::model::{FORMATS, Platform, Values, apply_shared_defaults, defaults};
+use crate::key_help::read_values;
+use crate::model::{Platform, Values, apply_shared_defaults, defaults};
 use crate::pipeline;
 use crate::plan::{Side, file_key};
 use crate::reach::Reach;
-use crate::values::{Entry, LARGEST_FILE, Map, Node, Sets, Tree, decode, decode_named, layer, nearest, read, set};
+use crate::values::{Entry, LARGEST_FILE, Map, Node, Sets, Tree, decode, decode_named, layer, nearest, set};
 
 /// The values file of the current folder.
 pub const USUAL_FILE: &str = "values.yaml";
@@ -228,8 +229,8 @@ pub fn side(input: &Input, findings: &mut Findings) -> Result<Side, Failure> {
 
 /// Like [`side`], for values that have been read.
 pub(super) fn side_of(tree: Tree, input: &Input, findings: &mut Findings) -> Result<Side, Failure> {
-    let values = read::<Values>(&tree, &FORMATS, findings).filter(|_| !findings.has_errors());
-    let files = load_files(&mut values.ok_or_else(|| take(findings))?, &tree, input, findings)?;
+    let mut values = read_values(&tree, findings)?;
+    let files = load_files(&mut values, &tree, input, findings)?;
     if findings.has_errors() { Err(take(findings).into()) } else { Ok(Side { tree, files: Arc::new(files) }) }
 }
 

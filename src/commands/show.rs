@@ -11,12 +11,13 @@ use super::schema::{commented, raw};
 use super::{Failure, Output, commented_defaults, exceptions, json_schema};
 use crate::check::Checked;
 use crate::cli::{Connection, DiagramFormat, Input, Live, RequirementFormat, Show};
+use crate::key_help::read_values;
 use crate::model::resolved::{Audience, Endpoint};
-use crate::model::{FORMATS, Platform, Values};
+use crate::model::{Platform, Values};
 use crate::overview::{self, bytes, cores};
 use crate::pipeline::manifests;
 use crate::render::Templates;
-use crate::values::{Entry, Map, Node, Tree, nearest, read, write};
+use crate::values::{Entry, Map, Node, Tree, nearest, write};
 
 /// Runs `cpgen show`.
 pub fn run(args: &Show, output: &mut Output) -> Result<(), Failure> {
@@ -40,6 +41,7 @@ pub fn run(args: &Show, output: &mut Output) -> Result<(), Failure> {
         Show::Connections { input, json } => super::client::connections(input, *json, output)?,
         Show::Client(args) => super::client::show(args, output)?,
         Show::Images { input } => images(input, output)?,
+        Show::Programs { input, json } => programs(input, *json, output)?,
         Show::Requirements { input, output: format } => requirements(input, *format, output)?,
         Show::Resources { input } => resources(input, output)?,
         Show::Diagram { input, output: format } => diagram(input, *format, output)?,
@@ -74,10 +76,7 @@ fn values(input: Option<&Input>, path: Option<&str>, origin: bool) -> Result<Str
     let input = input.cloned().unwrap_or_default();
     let mut findings = Findings::default();
     let tree = input::tree(&input, &mut findings)?;
-    read::<Values>(&tree, &FORMATS, &mut findings);
-    if findings.has_errors() {
-        return Err(findings.into());
-    }
+    read_values(&tree, &mut findings)?;
     let Some(tree) = only(tree, &path) else {
         let sentence = format!("`{}` is not set", path.join("."));
         return Err(wrong_flag("show values", sentence, "run `cpgen show values` to see all".to_string()));
@@ -158,6 +157,21 @@ fn images(input: &Input, output: &mut Output) -> Result<String, Failure> {
         .filter_map(|container| container["image"].as_str())
         .collect();
     Ok(all.into_iter().map(|image| format!("{}\n", visible(image))).collect())
+}
+
+fn programs(input: &Input, json: bool, output: &mut Output) -> Result<String, Failure> {
+    let (_, checked) = objects(input, output)?;
+    let programs = overview::programs(&checked);
+    if json {
+        return Ok(serde_json::to_string_pretty(&programs).unwrap_or_default() + "\n");
+    }
+
+    let paragraphs = programs.iter().map(|program| {
+        let pods = Vec::from_iter(program.pods.iter().map(visible)).join(", ");
+        let (name, purpose) = (visible(&program.name), visible(&program.purpose));
+        format!("{name}\n  purpose  {purpose}\n  pods     {pods}\n  sha256   {}\n", program.sha256)
+    });
+    Ok(Vec::from_iter(paragraphs).join("\n"))
 }
 
 fn requirements(input: &Input, format: RequirementFormat, output: &mut Output) -> Result<String, Failure> {

@@ -7,6 +7,7 @@ pub(crate) mod bitnami;
 pub(crate) mod cfk;
 mod cp_helm_charts;
 mod engine;
+mod known_keys;
 pub(crate) mod platform;
 mod properties;
 mod release;
@@ -14,7 +15,9 @@ pub mod section;
 pub(crate) mod strimzi;
 
 pub use cp_helm_charts::{CHARTS, Options, import};
+pub(crate) use engine::recognize;
 pub use engine::report::{Fate, Line, Report, ReportFormat};
+pub(crate) use known_keys::{Target, known_keys};
 
 /// The result of an import.
 #[derive(Debug)]

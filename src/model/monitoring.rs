@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use kube_verdict::source::{Findings, nearest};
 use serde_json::{Map, Value, json};
 
+use super::Platform;
 use super::component::monitoring::Scrape;
 use super::component::{COMPONENTS, kafka, kraft, monitoring};
 use super::part::format::Seconds;
@@ -236,4 +237,26 @@ fn check_alert(context: &Context, path: &[&str], name: &str, fits: fn(&Alert) ->
         }
     };
     context.error(findings, "unknown-alert", &[&["monitoring", "alerts"], path].concat(), sentence, fix);
+}
+
+/// Returns the rendered alerts that read a series from the pods of `instance` whose name has one of these `beginnings`.
+pub(crate) fn alerts_on_series<'p>(platform: &'p Platform, instance: &Instance, beginnings: &[&str]) -> Vec<&'p str> {
+    let pods = pod_names(instance);
+    let reads_exporter = |query: &str| {
+        let mut series = query.match_indices(&pods).filter_map(|(position, _)| last_series(&query[..position]));
+        series.any(|name| beginnings.iter().any(|beginning| name.starts_with(beginning)))
+    };
+
+    let rules = platform.monitoring.iter().filter_map(|object| object.fields.get("rules")?.as_array()).flatten();
+    let affected = rules.filter(|rule| rule["expr"].as_str().is_some_and(reads_exporter));
+    let names: IndexSet<&str> = affected.filter_map(|rule| rule["alert"].as_str()).collect();
+    names.into_iter().collect()
+}
+
+/// Returns the last name in a query that a selector follows.
+fn last_series(query: &str) -> Option<&str> {
+    let is_of_name = |letter: char| letter.is_alphanumeric() || letter == '_';
+    let names = query.rsplit('{').skip(1).filter_map(|before| before.rsplit(|letter| !is_of_name(letter)).next());
+    // A regular expression for pods has braces too, but no name before them.
+    names.into_iter().find(|name| !name.is_empty())
 }

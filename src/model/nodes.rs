@@ -1,7 +1,6 @@
 //! Resolves the Kafka nodes of a platform, and reports those that cannot form a cluster.
 
 use kube_verdict::source::Findings;
-use serde_json::json;
 
 use super::component::{kafka, kraft};
 use super::part::format::{replicas, short_label};
@@ -25,6 +24,7 @@ pub fn check(context: &Context, findings: &mut Findings) {
     if let Some(pool) = cluster.controller_pools().last() {
         check_voters(context, &pool.path(&["replicas"]), cluster.controllers().count() as u32, findings);
     }
+    check_controller_access(context, findings);
     if context.values.kafka.enabled {
         check_pools(context, findings);
         check_roles(context, findings);
@@ -71,11 +71,9 @@ fn next_hundred(context: &Context) -> u32 {
 fn check_roles(context: &Context, findings: &mut Findings) {
     const RULE: &str = "bad-roles";
     let cluster = &context.facts.cluster;
-    let mut has_controller_role = false;
     for pool in cluster.pools_of(&kafka::COMPONENT) {
         let mut error =
             |rule, sentence: &str, fix: &str| context.error(findings, rule, &pool.path(&["roles"]), sentence, fix);
-        has_controller_role |= pool.roles.is_controller;
         if !pool.roles.is_controller {
             if !pool.roles.is_broker {
                 error(RULE, "these nodes have no role", "write `[broker]`, `[controller]` or `[broker, controller]`");
@@ -97,22 +95,17 @@ fn check_roles(context: &Context, findings: &mut Findings) {
     if cluster.brokers().next().is_none() && !is_reported {
         context.error(findings, RULE, &["kafka", "roles"], "no node is a broker", "add the role `broker`, or a pool");
     }
-    if has_controller_role {
-        check_unused(context, findings);
-    }
 }
 
-/// Warns of settings for the pods of separate controllers, if there are none.
-fn check_unused(context: &Context, findings: &mut Findings) {
-    const OF_QUORUM: [&str; 8] =
-        ["enabled", "clusterId", "listeners", "listener", "quorum", "metadataVersion", "formatGuard", "networkPolicy"];
-    let (own, built_in) = (json!(context.values.kraft), json!(kraft::Kraft::default()));
-    let is_shared = |key: &str| context.tree.get(&["defaults", key]).is_some_and(|one| !one.place.is_default());
-    for (key, value) in own.as_object().into_iter().flatten() {
-        if *value != built_in[key] && !OF_QUORUM.contains(&key.as_str()) && !is_shared(key) {
-            let sentence = format!("`kraft.{key}` has no effect, because nodes of `kafka` are the controllers");
-            context.warning(findings, "unused-section", &["kraft", key], sentence, "remove it, or set it in `kafka`");
-        }
+/// Warns if the values remove the only protection of controllers without authentication.
+fn check_controller_access(context: &Context, findings: &mut Findings) {
+    let kraft = &context.values.kraft;
+    let has_controllers = context.facts.cluster.controllers().next().is_some();
+    if has_controllers && !kraft.network_policy.enabled && !kraft.implied_users().is_empty() {
+        let sentence =
+            "controllers have neither authentication nor a NetworkPolicy, so every pod can change Kafka's metadata";
+        let fix = "remove it, and admit other pods with `kraft.networkPolicy.from`; or give `kraft.listeners` mTLS";
+        context.warning(findings, "open-controllers", &["kraft", "networkPolicy", "enabled"], sentence, fix);
     }
 }
 

@@ -6,9 +6,9 @@ use kube_verdict::source::{Findings, Place};
 use serde::{Serialize, Serializer};
 
 use super::binding::{self, BindingSecret};
-use super::component::kraft::{Kraft, Quorum};
-use super::component::zookeeper::Zookeeper;
+use super::component::kraft::Quorum;
 use super::component::{COMPONENTS, Component, mirroring, operations};
+use super::extra_objects::{self, ExtraObject};
 use super::gitops::{self, ResolvedRunner};
 use super::part::version::{NEWER_KUBERNETES, newer_kubernetes};
 use super::resolved::{
@@ -18,7 +18,7 @@ use super::section::*;
 use super::security::{self, Certificate};
 use super::task::{Planned, Task};
 use super::values::Values;
-use super::{exposure, external, mirror, monitoring, surroundings, wiring};
+use super::{exposure, external, mirror, monitoring, surroundings, unused, wiring, without_repeats};
 use crate::parallel;
 use crate::values::Tree;
 
@@ -77,6 +77,9 @@ pub struct Platform {
     /// What `gitops.runner` asks for.
     #[serde(skip)]
     pub(crate) runner: Option<ResolvedRunner>,
+    /// The user's own manifests.
+    #[serde(skip)]
+    pub(crate) extra_objects: Vec<ExtraObject>,
     /// The user's patches for rendered objects.
     #[serde(skip)]
     pub patches: Vec<PlacedPatch>,
@@ -174,9 +177,16 @@ pub(crate) fn resolve_planned(
     let certificates = security::certificates(&context, &instances, findings);
     let bindings = binding::resolve(&context, &instances, &certificates, findings);
     let runner = gitops::resolve(&context, findings);
+    let extra_objects = extra_objects::resolve(&context, findings);
     if findings.has_errors() {
         accept(findings);
     }
+    // After an error, a component may lack its instance. The stages of a plan keep keys for later ones.
+    if !findings.has_errors() && planned.is_none() {
+        unused::check(&context, &instances, !certificates.is_empty(), findings);
+    }
+    *findings = without_repeats(std::mem::take(findings));
+
     (!findings.has_errors()).then(|| Platform {
         name: values.name.0.clone(),
         namespace: values.namespace.as_ref().map(|n| n.0.clone()),
@@ -197,6 +207,7 @@ pub(crate) fn resolve_planned(
         instances,
         monitoring,
         scale_guard,
+        extra_objects,
         patches: patches(values, tree),
     })
 }
@@ -245,35 +256,5 @@ fn check_versions(context: &Context, findings: &mut Findings) {
             &[("key", &license.key)],
             findings,
         );
-    }
-    if context.facts.metadata.has_zookeeper() && !values.kafka.format_disks {
-        let sentence = "`kafka.formatDisks` has no effect with ZooKeeper: a broker also starts on an empty disk";
-        context.warning(findings, "unused-section", &["kafka", "formatDisks"], sentence, "remove it");
-    }
-    let unused = match context.facts.metadata {
-        Metadata::Kraft => "zookeeper",
-        Metadata::Zookeeper => "kraft",
-        _ => return,
-    };
-    // A section with only default values, as `cpgen show values` prints it, causes no warning. `cpgen plan kraft` needs the
-    // cluster id before there are controllers.
-    let differs = |built_in: Values| match unused {
-        "zookeeper" => {
-            // Strict mode sets it.
-            let network_policy = values.zookeeper.network_policy.clone();
-            values.zookeeper != Zookeeper { network_policy, ..built_in.zookeeper }
-        }
-        _ => {
-            values.kraft != {
-                let Kraft { cluster_id, listeners, listener, .. } = values.kraft.clone();
-                Kraft { cluster_id, listeners, listener, ..built_in.kraft }
-            }
-        }
-    };
-    let is_set = context.tree.get(&[unused]).is_some_and(|section| !section.place.is_default());
-    if is_set && differs(Values::default()) {
-        let sentence = format!("the section `{unused}` has no effect");
-        let fix = format!("remove it, or set `platform.metadata: {unused}`");
-        context.warning(findings, "unused-section", &[unused], sentence, fix);
     }
 }

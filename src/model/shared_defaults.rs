@@ -69,7 +69,7 @@ fn component_section(key: &str, built_in: Tree, shared: &Tree, own: Tree, findin
     }
     let base = onto(built_in, shared, key, findings);
     let mut clusters = Map::default();
-    for (name, Entry { key: written, value: cluster }) in entries(&section(&own, "clusters")) {
+    for (name, Entry { key: written, value: cluster }) in section(&own, "clusters").entries() {
         let inherited = onto(base.clone(), without(&own, NOT_INHERITED), key, findings);
         let path = join(&join(key, "clusters"), name);
         let whole = match cluster.node {
@@ -108,10 +108,10 @@ fn with_inner_resources(mut section: Tree, shared: &Tree, path: &str, findings: 
 /// Returns the entries of `kafka.pools`, each merged over what it inherits from `kafka`.
 fn pools(kafka: &Tree, findings: &mut Findings) -> Map {
     let mut pools = Map::default();
-    for (name, entry) in kafka.get(&["pools"]).into_iter().flat_map(entries) {
+    for (name, entry) in kafka.get(&["pools"]).into_iter().flat_map(Tree::entries) {
         let mut entry = entry.clone();
         if matches!(entry.value.node, Node::Map(_)) {
-            let inherited = entries(kafka).filter(|(key, _)| kafka::INHERITED.contains(&key.as_str()));
+            let inherited = kafka.entries().filter(|(key, _)| kafka::INHERITED.contains(&key.as_str()));
             let node = Node::Map(inherited.map(|(key, entry)| (key.clone(), entry.clone())).collect());
             let base = Tree { node, place: entry.value.place.clone() };
             entry.value = onto(base, entry.value, &join("kafka.pools", name), findings);
@@ -147,15 +147,6 @@ fn section(tree: &Tree, key: &str) -> Tree {
         Some(found) if matches!(found.node, Node::Map(_)) => found.clone(),
         _ => Tree::empty_map(Place::of_default()),
     }
-}
-
-fn entries(tree: &Tree) -> impl Iterator<Item = (&String, &Entry)> {
-    match &tree.node {
-        Node::Map(map) => Some(map.iter()),
-        _ => None,
-    }
-    .into_iter()
-    .flatten()
 }
 
 /// Returns `tree` without the entries `keys`.

@@ -23,7 +23,6 @@ use super::part::{image, plugin, quantity, version};
 use super::resolved::SELF_BALANCING;
 use super::section::*;
 use super::security::SecuritySection;
-use super::synonyms::SYNONYMS;
 use crate::values::{Formats, Tree, from_value};
 
 /// The values of one Confluent Platform in one namespace. An empty file means all defaults.
@@ -90,6 +89,9 @@ pub struct Values {
     pub gitops: Gitops,
     /// Names of the rendered objects.
     pub naming: Naming,
+    /// Your own manifests, such as an ExternalSecret. They are validated, labelled, patched and pruned with the platform. A
+    /// Secret may have no data.
+    pub extra_objects: Vec<Value>,
     /// Patches for rendered objects, for fields that have no setting.
     pub patches: Vec<PatchSettings>,
     /// Risks and points of no return that you have reviewed, each with your reason. `cpgen diff` prints the keys. A key accepts
@@ -130,6 +132,7 @@ impl Default for Values {
             monitoring: Monitoring::default(),
             gitops: Gitops::default(),
             naming: Naming::default(),
+            extra_objects: Vec::new(),
             patches: Vec::new(),
             accept: IndexMap::new(),
             extra: IndexMap::new(),
@@ -198,7 +201,8 @@ macro_rules! formats {
                 type _Checked = $module::$type;
                 (stringify!($type), $module::$check)
             },)* ("kafka.replicas", format::replicas_beside_pools)],
-            synonyms: SYNONYMS,
+            // `key_help` knows the words of other charts.
+            synonyms: &[],
             defaults,
         }
     };

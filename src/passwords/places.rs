@@ -122,6 +122,8 @@ impl<'t> Search<'t> {
         match key {
             "secret" => is_reference() && parent != "config" && parent != "env",
             "clientSecret" => parent == "tls",
+            // An ExternalSecret among `extraObjects`.
+            "secretKey" => map.get(&["remoteRef"]).is_some(),
             // `nginx.ingress.kubernetes.io/auth-secret`
             _ => key.contains('/') && key.ends_with("secret") && !key.ends_with("client-secret"),
         }

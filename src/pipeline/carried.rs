@@ -60,7 +60,7 @@ fn canonical(tree: &Tree, typed: &Value) -> Tree {
 /// Returns the sections that differ from the defaults, without their secrets.
 pub(super) fn sections(tree: &Tree, typed: &Value) -> Map {
     let mut sections = Map::default();
-    for (key, entry) in entries(tree).filter(|(key, _)| !LEFT_OUT.contains(&key.as_str())) {
+    for (key, entry) in tree.entries().filter(|(key, _)| !LEFT_OUT.contains(&key.as_str())) {
         let Some(mut value) = section_overlay(defaults().get(&[key]), &entry.value, &typed[key]) else {
             continue;
         };
@@ -120,7 +120,7 @@ pub(crate) fn open(config_map: &Value, new: &Tree) -> Result<Tree, String> {
             }
         }
     }
-    sections.extend(entries(new).filter(|(key, _)| LEFT_OUT.contains(&key.as_str())).map(cloned));
+    sections.extend(new.entries().filter(|(key, _)| LEFT_OUT.contains(&key.as_str())).map(cloned));
     if findings.has_errors() { Err(broken()) } else { Ok(tree) }
 }
 
@@ -129,11 +129,6 @@ pub(crate) fn shape(config_map: &Value) -> Option<Value> {
     let mut values = parse(&Source::new(FILE, config_map["data"][FILE].as_str()?)).ok()?.to_json();
     values.as_object_mut()?.retain(|key, _| !["accept", "gitops"].contains(&key.as_str()));
     Some(values)
-}
-
-fn entries(tree: &Tree) -> impl Iterator<Item = (&String, &Entry)> {
-    let map = if let Node::Map(map) = &tree.node { Some(map) } else { None };
-    map.into_iter().flatten()
 }
 
 fn cloned((key, entry): (&String, &Entry)) -> (String, Entry) {
@@ -150,7 +145,7 @@ fn members_mut<'t>(section: &'t mut Tree, group: &str) -> Vec<&'t mut Tree> {
 }
 
 fn has_members(section: &Tree, group: &str) -> bool {
-    section.get(&[group]).is_some_and(|members| entries(members).next().is_some())
+    section.get(&[group]).is_some_and(|members| members.entries().next().is_some())
 }
 
 /// Returns the settings that the pools or clusters of a section start from.
@@ -158,7 +153,7 @@ fn inherited(section: &Tree, group: &str) -> Tree {
     let is_inherited =
         |key: &str| if group == "pools" { INHERITED.contains(&key) } else { !NOT_INHERITED.contains(&key) };
     let has_members = has_members(section, group);
-    let map = entries(section).filter(|(key, _)| has_members && is_inherited(key)).map(cloned).collect();
+    let map = section.entries().filter(|(key, _)| has_members && is_inherited(key)).map(cloned).collect();
     // Any value may be layered over a default.
     Tree { node: Node::Map(map), place: Place::of_default() }
 }
@@ -184,7 +179,7 @@ fn section_overlay(default: Option<&Tree>, section: &Tree, typed: &Value) -> Opt
 fn overlay(base: Option<&Tree>, tree: &Tree) -> Option<Tree> {
     let Some(base) = base else { return (tree.node != Node::Null).then(|| tree.clone()) };
     let (Node::Map(below), Node::Map(above)) = (&base.node, &tree.node) else {
-        return (!is_same(base, tree)).then(|| tree.clone());
+        return (!base.is_same(tree)).then(|| tree.clone());
     };
     let changed = above.iter().filter_map(|(key, entry)| {
         let value = overlay(below.get(key).map(|entry| &entry.value), &entry.value)?;
@@ -200,30 +195,13 @@ fn overlay(base: Option<&Tree>, tree: &Tree) -> Option<Tree> {
 fn unequal(tree: &Tree, other: &Tree) -> Tree {
     let (Node::Map(map), Node::Map(others)) = (&tree.node, &other.node) else { return tree.clone() };
     let rest = map.iter().filter_map(|(key, entry)| match others.get(key) {
-        Some(other) if is_same(&entry.value, &other.value) => None,
+        Some(other) if entry.value.is_same(&other.value) => None,
         Some(other) => {
             Some((key.clone(), Entry { key: entry.key.clone(), value: unequal(&entry.value, &other.value) }))
         }
         None => Some(cloned((key, entry))),
     });
     Tree { node: Node::Map(rest.collect()), place: tree.place.clone() }
-}
-
-/// Compares without places and quotes.
-fn is_same(left: &Tree, right: &Tree) -> bool {
-    match (&left.node, &right.node) {
-        (Node::Scalar { text: left, .. }, Node::Scalar { text: right, .. }) => left == right,
-        (Node::Null, Node::Null) => true,
-        (Node::List(_), Node::List(_)) => left.to_json() == right.to_json(),
-        (Node::Map(left), Node::Map(right)) => {
-            left.len() == right.len()
-                && left
-                    .iter()
-                    .zip(right)
-                    .all(|(left, right)| left.0 == right.0 && is_same(&left.1.value, &right.1.value))
-        }
-        _ => false,
-    }
 }
 
 fn withheld() -> Tree {

@@ -1,6 +1,8 @@
 //! The whole way from values to checked objects. Commands and tests take it, so that they find the same mistakes.
 
 pub(crate) mod carried;
+mod exporter;
+mod extra_objects;
 mod kafka;
 pub(crate) mod sharing;
 pub(crate) mod staged;
@@ -13,14 +15,15 @@ use kube_verdict::verdict::Exceptions;
 use serde_json::json;
 
 use crate::check::{Checked, check, check_beside};
+use crate::key_help;
 use crate::manifest::{
     Manifests, Patch, is_cluster_wide, label, name_jobs, patch, place, sort, split_ahead, stamp_pods, stamp_sizes,
 };
 use crate::model::resolved::{PLATFORM_LABEL, scripts};
 use crate::model::task::Planned;
-use crate::model::{FORMATS, PlacedPatch, Platform, Values, resolve_planned};
+use crate::model::{PlacedPatch, Platform, Values, resolve_planned};
 use crate::render::{self, Templates};
-use crate::values::{Node, Tree, layer, parse, read};
+use crate::values::{Node, Tree, layer, parse};
 pub(crate) use kafka::accepted;
 use staged::StagedSettings;
 
@@ -43,7 +46,10 @@ pub fn layers(mut base: Tree, files: &[Arc<Source>], findings: &mut Findings) ->
     for source in files {
         match parse(source) {
             Ok(tree) => base = layer(base, without_extensions(tree), findings),
-            Err(broken) => findings.extend(broken),
+            Err(broken) => match key_help::other_chart(source) {
+                Some(finding) => findings.push(finding),
+                None => findings.extend(broken),
+            },
         }
     }
     base
@@ -87,7 +93,8 @@ pub(crate) fn build_planned<E: From<Findings>>(
     let (values, platform) = platform(tree, planned, load, exceptions, findings)?;
     let objects = objects(&platform, written, templates)?;
     let (checked, found, mistakes) = check_beside(objects, platform.kubernetes_minor, |all| kafka::mistakes(all, tree));
-    findings.extend(found);
+    findings.extend(extra_objects::with_places(found, &platform));
+    findings.extend(exporter::blind_alerts(&platform, templates));
     let checked = checked.ok_or_else(|| take(findings))?;
     kafka::judge(mistakes, exceptions, findings)?;
     Ok((values, platform, checked))
@@ -101,11 +108,7 @@ pub(crate) fn platform<E: From<Findings>>(
     exceptions: &Exceptions,
     findings: &mut Findings,
 ) -> Result<(Values, Platform), E> {
-    let values = read::<Values>(tree, &FORMATS, findings);
-    let mut values = match values {
-        Some(values) if !findings.has_errors() => values,
-        values => return Err(crate::model::help_with_keys(values.as_ref(), tree, take(findings)).into()),
-    };
+    let mut values = key_help::read_values(tree, findings)?;
     load(&mut values, findings)?;
     if findings.has_errors() {
         return Err(take(findings).into());
@@ -121,7 +124,8 @@ pub(crate) fn manifests(
     findings: &mut Findings,
 ) -> Result<Checked, Findings> {
     let (checked, found) = check(objects(platform, None, templates)?, platform.kubernetes_minor);
-    findings.extend(found);
+    findings.extend(extra_objects::with_places(found, platform));
+    findings.extend(exporter::blind_alerts(platform, templates));
     checked.ok_or_else(|| take(findings))
 }
 
@@ -137,6 +141,8 @@ fn objects(platform: &Platform, written: Option<Written>, templates: &Templates)
         || written.map(carry),
     );
     let mut manifests = manifests?;
+    exporter::add_extra_rules(&mut manifests, platform)?;
+    extra_objects::add(&mut manifests, platform);
     if let Some((sections, typed, staged)) = carried {
         let has_secrets = manifests.objects().iter().any(|object| object.kind() == "Secret");
         let mut config_map = carried::config_map(sections, &typed, platform, has_secrets);

@@ -67,6 +67,43 @@ impl Tree {
         Some(tree)
     }
 
+    /// Returns the text of the scalar at `path`.
+    pub(crate) fn text_at(&self, path: &[&str]) -> Option<&str> {
+        match &self.get(path)?.node {
+            Node::Scalar { text, .. } => Some(text),
+            _ => None,
+        }
+    }
+
+    /// Iterates over the entries of a map. Any other node has none.
+    pub(crate) fn entries(&self) -> impl Iterator<Item = (&String, &Entry)> {
+        let map = if let Node::Map(map) = &self.node { Some(map) } else { None };
+        map.into_iter().flatten()
+    }
+
+    /// Compares without places and quotes.
+    pub(crate) fn is_same(&self, other: &Tree) -> bool {
+        match (&self.node, &other.node) {
+            (Node::Scalar { text: left, .. }, Node::Scalar { text: right, .. }) => left == right,
+            (Node::Null, Node::Null) => true,
+            (Node::List(_), Node::List(_)) => self.to_json() == other.to_json(),
+            (Node::Map(left), Node::Map(right)) => {
+                left.keys().eq(right.keys())
+                    && left.values().zip(right.values()).all(|(left, right)| left.value.is_same(&right.value))
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns the keys that lead to the subject of a finding. `None` if it is in a list, or not in this tree.
+    pub(crate) fn path_of(&self, subject: &str) -> Option<Vec<&str>> {
+        self.entries().find_map(|(key, entry)| {
+            let rest = subject.strip_prefix(&*super::quoted(key))?;
+            let below = if rest.is_empty() { Vec::new() } else { entry.value.path_of(rest.strip_prefix('.')?)? };
+            Some([&[key.as_str()], &below[..]].concat())
+        })
+    }
+
     /// Returns the tree as JSON, without its places. Plain scalars are read by the YAML 1.2 core schema. Numbers that
     /// JSON cannot hold exactly stay text, and so do `.nan` and infinities.
     pub fn to_json(&self) -> serde_json::Value {

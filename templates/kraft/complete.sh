@@ -1,3 +1,5 @@
+# Functions with which a Job waits until a stage is complete.
+#
 # A command that fails ends a check, also inside $(...). So never call a check in a condition or a pipeline.
 shopt -s inherit_errexit
 

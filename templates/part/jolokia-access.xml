@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="utf-8"?>
-<!-- Numbers may be read, nothing else: no list, no write, no operation. -->
+<!-- Every attribute may be read, nothing else: no list, no write, no operation. -->
 <restrict>
   <http>
     <method>get</method>

@@ -1,3 +1,5 @@
+# Functions that read the MBeans of a Kafka node through Jolokia.
+
 # answer HOST MBEAN [ATTRIBUTE]: prints what the process there replies, as JSON.
 answer() {
   timeout 4 bash -c '

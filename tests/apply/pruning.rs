@@ -69,3 +69,15 @@ fn a_reinstall_that_leaves_pvcs_without_a_node_is_a_risk() {
     }
     lab.ends(&mut drained, "-f three.yaml", 1, &["risk[orphaned-pvc]"]);
 }
+
+#[test]
+fn an_extra_object_goes_with_its_entry_whoever_has_applied_it() {
+    let object =
+        json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "mine" }, "data": { "a": "b" } });
+    let lab = Lab::new(&[("with", json!({ "extraObjects": [object] })), ("without", json!({}))]);
+    for mut world in [lab.installed("with"), lab.running("with", crate::support::memory::Manager::ClientSide)] {
+        assert!(world.get("configmap/mine").is_some());
+        lab.ends(&mut world, "-f without.yaml", 0, &["prune: configmap/mine", "complete"]);
+        assert_eq!(world.get("configmap/mine"), None);
+    }
+}

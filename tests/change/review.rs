@@ -210,3 +210,22 @@ fn a_schema_that_both_sides_read_from_one_file_gets_a_warning() {
     assert!(seen.code == 1 && seen.stdout.contains("incompatible-schema"), "{}", seen.stdout);
     assert!(!seen.stderr.contains("both read"), "{}", seen.stderr);
 }
+
+#[test]
+fn an_empty_old_file_warns_of_the_risks_for_a_platform_with_the_defaults() {
+    let diff = |old: &str, new: &str, flags: &[&str]| {
+        Folder::with(&[("old.yaml", old), ("new.yaml", new)]).run(&[&["diff", "old.yaml", "new.yaml"], flags].concat())
+    };
+    let run = diff("# nothing\n", "kafka: { replicas: 1 }", &["--fail-on", "risk"]);
+    assert!(
+        run.code == 0 && run.stderr.contains("[fewer-brokers]") && run.stderr.contains("--old-is"),
+        "{}",
+        run.stderr
+    );
+
+    for (new, side, code) in [("kafka: { replicas: 1 }", "manifests", 0), ("kafka: { replicas: 1 }", "values", 1)] {
+        let run = diff("", new, &["--fail-on", "risk", "--old-is", side]);
+        assert!(run.code == code && !run.stderr.contains("is empty"), "{side}: {}", run.stderr);
+    }
+    assert_eq!(diff("", "kafka: { replicas: 4 }", &[]).stderr, "");
+}

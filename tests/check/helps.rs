@@ -29,9 +29,9 @@ fn a_pattern_in_an_acl_becomes_the_prefix_that_it_means() {
 #[test]
 fn a_setting_in_the_place_of_a_name_moves_below_one() {
     for (path, help) in [
-        ("kafka.storage.size", "write `disk0.size`"),
-        ("kafka.storage.storageClass", "write `disk0.class`"),
-        ("kafka.pools.big.storage.size", "write `disk0.size`"),
+        ("kafka.storage.size", "`kafka: { storage: { disk0: { size: 20 } } }`"),
+        ("kafka.storage.storageClass", "`kafka: { storage: { disk0: { class: 20 } } }`"),
+        ("kafka.pools.big.storage.size", "`kafka: { pools: { big: { storage: { disk0: { size: 20 } } } } }`"),
         ("kafka.listeners.port", "`internal.port`"),
         ("topics.partitions", "write `NAME.partitions`"),
     ] {

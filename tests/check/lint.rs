@@ -15,7 +15,10 @@ fn profiles_of_cpgen_have_no_findings() {
     assert!(files.len() > 4, "{files:?}");
     for file in files {
         let run = Folder::new().run(&["lint", "-f", &file.display().to_string()]);
-        assert_eq!((run.stdout.as_str(), run.code), ("", 0), "{}", file.display());
+        // This preset opens its node ports without TLS, and its first lines say so.
+        let expected = if file.ends_with("classic.yaml") { &["open-listener"][..] } else { &[] };
+        let rules = Vec::from_iter(run.stdout.lines().filter_map(|line| line.split(['[', ']']).nth(1)));
+        assert_eq!((&rules[..], run.code), (expected, i32::from(!expected.is_empty())), "{}", file.display());
     }
     for preset in ["laptop", "production", "enterprise", "zookeeper"] {
         let folder = Folder::new();

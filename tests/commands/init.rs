@@ -192,3 +192,15 @@ fn a_terminal_has_colours() {
         }
     }
 }
+
+#[test]
+fn a_preset_without_tls_says_so_and_those_for_production_restrict_jolokia() {
+    let folder = Folder::new();
+    for preset in ["classic", "enterprise", "laptop", "production", "tweets", "zookeeper"] {
+        let values = quiet(&folder, &["init", "--preset", preset, "-o", "-"]);
+        let first_lines = String::from_iter(values.lines().take(3));
+        assert!(first_lines.contains("no TLS") || first_lines.contains("without TLS"), "{preset}");
+        let is_for_production = ["enterprise", "production", "zookeeper"].contains(&preset);
+        assert_eq!(values.contains("restrictJolokia: true"), is_for_production, "{preset}");
+    }
+}

@@ -6,6 +6,7 @@ mod fleet;
 mod forward;
 mod help;
 mod init;
+mod programs;
 mod proxy;
 mod renamed;
 mod search;

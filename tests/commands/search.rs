@@ -6,7 +6,9 @@ use crate::support::platform::cpgen;
 fn found(query: &str) -> Vec<String> {
     let run = cpgen(&["explain", query], "");
     assert_eq!(run.code, 0, "{query}: {}", run.messages);
-    let names = run.text.lines().filter_map(|line| line.strip_prefix("    ")).filter(|line| !line.contains(' '));
+    let names = run.text.lines().filter_map(|line| line.strip_prefix("    "));
+    // An example in YAML may come first.
+    let names = names.filter(|line| !line.contains([' ', ':']));
     names.map(str::to_owned).collect()
 }
 
@@ -75,7 +77,7 @@ fn a_long_list_is_cut() {
 
 #[test]
 fn without_a_match_it_is_an_unknown_key() {
-    for (query, fix) in [("kafak", "write `kafka`"), ("kafka.acls", "no key `acls` in `kafka`"), ("?", "take one of")] {
+    for (query, fix) in [("kafak", "write `kafka`"), ("kafka.pods", "no key `pods` in `kafka`"), ("?", "take one of")] {
         let run = cpgen(&["explain", query], "");
         assert!(run.code == 2 && run.text.is_empty() && run.messages.contains(fix), "{query}: {}", run.messages);
     }

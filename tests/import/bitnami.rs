@@ -147,3 +147,26 @@ fn values_of_another_chart_are_refused() {
         assert!(refused("bitnami", values, &[]).contains("error[nothing-to-import]"), "{values}");
     }
 }
+
+#[test]
+fn extra_deploy_is_converted_unless_it_has_template_code_or_data_of_a_secret() {
+    let values = "controller: { replicaCount: 3 }
+extraDeploy:
+  - { apiVersion: v1, kind: ConfigMap, metadata: { name: as-map } }
+  - \"apiVersion: v1\\nkind: ConfigMap\\nmetadata: { name: as-text }\"
+  - { apiVersion: v1, kind: ConfigMap, metadata: { name: '{{ .Release.Name }}' } }
+  - { apiVersion: v1, kind: Secret, metadata: { name: a }, stringData: { a: MARKED } }
+";
+    let folder = crate::support::binary::Folder::new();
+    let run = folder.feed(&["import", "bitnami", "-"], values.as_bytes());
+    let new: serde_json::Value = serde_yaml::from_str(&run.stdout).expect(&run.stderr);
+
+    let names = Vec::from_iter(new["extraObjects"].as_array().unwrap().iter().map(|one| &one["metadata"]["name"]));
+    assert_eq!(names, ["as-map", "as-text"]);
+    assert!(
+        run.stderr.contains("it has template code") && run.stderr.contains("this Secret has data"),
+        "{}",
+        run.stderr
+    );
+    assert!(!(run.stdout + &run.stderr).contains("MARKED"));
+}

@@ -5,7 +5,7 @@ use kube_verdict::text::Quantity;
 use serde_json::{Value, json};
 
 use crate::scripts::Pod;
-use crate::support::binary::{Folder, project};
+use crate::support::binary::Folder;
 use crate::support::platform::{Objects, cpgen, merged, named};
 
 /// Values with every kind of pod.
@@ -67,9 +67,9 @@ fn presets_and_the_production_guide_fit_autopilot() {
     let guide =
         include_str!("../../docs/production.md").split("```").find_map(|block| block.strip_prefix("yaml")).unwrap();
     let presets = ["laptop", "tweets", "production", "secure", "enterprise", "zookeeper"];
-    let presets = presets.map(|name| std::fs::read_to_string(project(&format!("values/{name}.yaml"))).unwrap());
-    for values in presets.iter().map(String::as_str).chain([guide]) {
-        let list: Value = cpgen(&["render", "-f", "-", "-o", "json"], values).text.parse().unwrap();
+    for (preset, overlay) in presets.map(|preset| (preset, "{}")).into_iter().chain([("secure", guide)]) {
+        let file = format!("values/{preset}.yaml");
+        let list: Value = cpgen(&["render", "-f", &file, "-f", "-", "-o", "json"], overlay).text.parse().unwrap();
         for pod in items(&list, "items").filter_map(kube_verdict::pod::pod_template) {
             let [cores, bytes] = ["cpu", "memory"].map(|name| {
                 let request = |container: &Value| Quantity::parse(container["resources"]["requests"][name].as_str()?);

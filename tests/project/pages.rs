@@ -172,6 +172,18 @@ fn the_readme_is_short() {
     assert!(lines <= 150, "the README has {lines} lines");
 }
 
+#[test]
+fn the_readme_shows_the_preset_that_its_first_command_renders() {
+    let [readme, preset] = ["README.md", "values/classic.yaml"].map(|path| fs::read_to_string(project(path)).unwrap());
+    let values = String::from_iter(preset.split_inclusive('\n').skip_while(|line| line.starts_with('#')));
+    assert!(readme.contains(&format!("```yaml\n{values}```")));
+
+    let arguments = readme.lines().find_map(|line| line.strip_prefix("cargo run --locked -- ")).unwrap();
+    let arguments = arguments.split('#').next().unwrap().split_whitespace();
+    let render = Command::new(executable()).args(arguments).current_dir(project("")).output().unwrap();
+    assert!(render.status.success() && render.stdout.starts_with(b"---\n"));
+}
+
 /// Every key of the values that a page names exists.
 #[test]
 fn named_keys_exist() {
@@ -188,7 +200,7 @@ fn named_keys_exist() {
     let keys: std::collections::BTreeSet<&str> = words.filter(is_key).collect();
     let is_known = |key: &&&str| {
         let explain = Command::new(executable()).args(["explain", key]).output().expect("cpgen runs");
-        explain.status.success()
+        explain.stdout.starts_with(b"KEY:")
     };
     let unknown: Vec<&&str> = keys.iter().filter(|key| !is_known(key)).collect();
     assert_eq!(unknown, Vec::<&&str>::new(), "the values have no such keys");

@@ -77,8 +77,12 @@ fn hooks_and_examples_have_commands_that_work() {
 fn argo_cd_finds_the_namespace_of_an_environment() {
     let pages = pages();
     let page = pages.iter().find(|page| page.path.ends_with("gitops.md")).expect("the page is there");
-    let values = page.blocks().into_iter().find(|block| block.text.starts_with("# environments/prod/values.yaml"));
-    let folder = Folder::with(&[("values.yaml", &values.expect("the values are there").text)]);
+    let mut commands = page.blocks().into_iter().flat_map(|block| block.commands());
+    let init =
+        commands.find_map(|(command, _)| Some(command.strip_prefix("cpgen init ")?.split(" > ").next()?.to_owned()));
+    let folder = Folder::new();
+    let arguments = format!("init {}", init.expect("the page writes values"));
+    folder.write("values.yaml", folder.run(&Vec::from_iter(arguments.split(' '))).stdout);
     let plugin = yaml("docs/examples/gitops/argocd-plugin/plugin.yaml");
     let command = plugin["spec"]["generate"]["command"].as_array().expect("a command").iter().filter_map(Value::as_str);
     let command: Vec<&str> = command.collect();

@@ -56,6 +56,11 @@ const LABELS: &[Entry] = &[
     ["app.kubernetes.io/part-of", "objects and pods", "`confluent-platform`"],
     ["app.kubernetes.io/managed-by", "objects, not pods", "`cpgen`"],
     ["app.kubernetes.io/version", "objects of a component, not pods", "The tag of the image."],
+    [
+        "statefulset.kubernetes.io/pod-name",
+        "the selector of a Service for one broker",
+        "The name of the pod. Kubernetes sets it.",
+    ],
 ];
 
 const ANNOTATIONS: &[Entry] = &[

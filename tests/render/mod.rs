@@ -3,6 +3,7 @@
 mod chart;
 mod determinism;
 mod emit;
+mod extras;
 mod generated;
 mod golden;
 mod manifests;

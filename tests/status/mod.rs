@@ -109,7 +109,7 @@ fn what_an_older_role_or_watcher_does_not_show_is_not_checked() {
 
 #[test]
 fn no_preset_has_a_warning() {
-    for preset in ["default", "enterprise", "laptop", "production", "secure", "tweets", "zookeeper"] {
+    for preset in ["classic", "default", "enterprise", "laptop", "production", "secure", "tweets", "zookeeper"] {
         let site = Site::of(&std::fs::read_to_string(project(&format!("values/{preset}.yaml"))).unwrap());
         facts::mount(&site, |_| facts::certificate(300));
         let run = site.run(&["-n", "streaming", "-o", "json"]);

@@ -10,11 +10,15 @@ use kube_verdict::verdict::Exceptions;
 
 /// Returns the checked objects, or the findings if there are errors.
 pub fn corridor(files: &[(&str, &[u8])]) -> Result<Checked, Findings> {
+    with_warnings(files, &mut Findings::default())
+}
+
+/// Like [`corridor`], and adds the warnings to `findings`.
+pub fn with_warnings(files: &[(&str, &[u8])], findings: &mut Findings) -> Result<Checked, Findings> {
     let sources = files.iter().map(|(name, bytes)| decode(name, bytes.to_vec())).collect::<Result<Vec<_>, _>>()?;
-    let mut findings = Findings::default();
-    let user = pipeline::layers(Tree::empty_map(Place::of_default()), &sources, &mut findings);
-    let tree = apply_shared_defaults(defaults().clone(), user, &mut findings);
-    let built = pipeline::build(&tree, |_, _| Ok(()), &Templates::default(), &Exceptions::new("cpgen"), &mut findings);
+    let user = pipeline::layers(Tree::empty_map(Place::of_default()), &sources, findings);
+    let tree = apply_shared_defaults(defaults().clone(), user, findings);
+    let built = pipeline::build(&tree, |_, _| Ok(()), &Templates::default(), &Exceptions::new("cpgen"), findings);
     built.map(|(_, checked)| checked)
 }
 

@@ -248,6 +248,10 @@ const NOT_RENDERED: &[(&str, &str)] = &[
     ("qzname.checksum", "checked by its own form"),
     ("qzname.maven", "checked by its own form"),
     ("qzname.addTo", "chooses a plugin"),
+    ("extraObjects.0", "tests/render/extras.rs has it"),
+    ("extraRules.qzname", "only names the rules"),
+    ("extraRules.qzname.objectNames.0", "tests/render/extras.rs has it"),
+    ("extraRules.qzname.rules.0", "tests/render/extras.rs has it"),
     ("gitops.runner.image", "checked by its own form"),
     ("accept.qzname", "for `cpgen diff` and `cpgen apply` alone"),
 ];

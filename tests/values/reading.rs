@@ -478,7 +478,7 @@ fn every_mistake_is_found_at_once() {
     unknown-choice 8:12 kafka.expose | `kafka.expose` cannot be `nodeport` | did you mean `nodePort`?
     bad-format 9:9 kafka.heap | the text is wrong | write a quantity such as 4Gi
     out-of-range 10:9 kafka.port | the text is wrong | write a port from 1 to 65535
-    unknown-key 11:10 items[0].frist | there is no setting `items[0].frist` | remove it, or see `cpgen show values` for every key
+    unknown-key 11:10 items[0].frist | there is no setting `items[0].frist` | remove it, or search for the key with `cpgen explain WORD`
     wrong-type 11:21 items[1] | `items[1]` takes a map of settings, not `5` | write `key: value` lines below it, or `{}`
     wrong-type 12:10 connect | `connect` takes a map of settings, not `7` | write `key: value` lines below it, or `{}`
     "##);

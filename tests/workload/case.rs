@@ -112,7 +112,7 @@ impl Case {
                 return wrong;
             }
         };
-        let (Ok(before), Ok(after)) = (start(before), Objects::built(after).map_err(|said| wrong.push(said))) else {
+        let (Ok(before), Ok(after)) = (start(before), render(after).map_err(|said| wrong.push(said))) else {
             return wrong;
         };
         rendered(&after);
@@ -145,6 +145,13 @@ fn start(values: &Value) -> Result<Arc<Objects>, String> {
     let objects = Arc::new(Objects::built(values)?);
     KNOWN.lock().unwrap().insert(text, objects.clone());
     Ok(objects)
+}
+
+/// Only the binary loads the files that values name.
+fn render(values: &Value) -> Result<Objects, String> {
+    let names_file =
+        [&values["ksql"], &values["ksql"]["clusters"]["extra"]].iter().any(|ksql| ksql["queries"]["file"].is_string());
+    if names_file { Ok(Objects::of(values)) } else { Objects::built(values) }
 }
 
 /// Returns two platforms with every component except the one named beside them.

@@ -35,6 +35,11 @@ pub fn cases() -> Vec<Case> {
                 && has(i, "ValidatingAdmissionPolicy")
                 && has(i, "ValidatingAdmissionPolicyBinding")
         }),
+        case("trafficAgent", json!({ "trafficAgent": false }), |i| {
+            // The file among the start-up files changes their checksum, which restarts the brokers.
+            i.get("ConfigMap", "-live")["binaryData"]["traffic.jar"].is_null()
+                && i.get("ConfigMap", "-config")["data"]["no-traffic-agent"].is_string()
+        }),
         case("scaleGuard.policy", json!({ "scaleGuard": { "policy": false } }), |i| {
             !has(i, "ValidatingAdmissionPolicy") && !i.objects.get("ConfigMap", "orders-operations-guard").is_null()
         })

@@ -143,6 +143,13 @@ fn java() -> Vec<Case> {
             },
         )
         .except(&["provisioning"]),
+        case(
+            "exporter.extraRules",
+            json!({ "exporter": { "extraRules": { "a": { "objectNames": ["own:*"], "rules": [{ "pattern": "own" }] } } } }),
+            |i| i.objects.file(&format!("{}-exporter", i.name), "exporter.yaml").ends_with("- pattern: own\n"),
+        )
+        .with(json!({ "exporter": { "enabled": true } }))
+        .except(&["provisioning"]),
         case("exporter.enabled: false", json!({ "exporter": { "enabled": false } }), no_exporter)
             .except(&["controlCenter", "provisioning"]),
         case("exporter.enabled: true", json!({ "exporter": { "enabled": true } }), |i| {

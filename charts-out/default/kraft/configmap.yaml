@@ -111,12 +111,16 @@ data:
     done
     exit 1
   fallback.sh: |
-    # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
+    # Loads the shared file of this name.
+    # shellcheck disable=SC1090 # the shared file, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   node.sh: |
-    # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
+    # Loads the shared file of this name.
+    # shellcheck disable=SC1090 # the shared file, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   jolokia.sh: |
+    # Functions that read the MBeans of a Kafka node through Jolokia.
+
     # answer HOST MBEAN [ATTRIBUTE]: prints what the process there replies, as JSON.
     answer() {
       timeout 4 bash -c '
@@ -133,7 +137,7 @@ data:
     }
   jolokia-access.xml: |
     <?xml version="1.0" encoding="utf-8"?>
-    <!-- Numbers may be read, nothing else: no list, no write, no operation. -->
+    <!-- Every attribute may be read, nothing else: no list, no write, no operation. -->
     <restrict>
       <http>
         <method>get</method>

@@ -39,6 +39,8 @@ data:
     done </etc/cpgen/live/brokers
     [[ -z $topic || -z $is_known ]] && [ "$1" -ge 60 ]
   jolokia.sh: |
+    # Functions that read the MBeans of a Kafka node through Jolokia.
+
     # answer HOST MBEAN [ATTRIBUTE]: prints what the process there replies, as JSON.
     answer() {
       timeout 4 bash -c '

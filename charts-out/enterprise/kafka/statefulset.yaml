@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: c588bba4842d1a8797cd13a173b2c379
+        cpgen.dev/config-checksum: "71d52c653123cebf8b8ae62f3762b18c"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

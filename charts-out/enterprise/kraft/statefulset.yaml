@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "04e02180e824910849098047ad1dd47b"
+        cpgen.dev/config-checksum: cd1a342241cfe68fa495ba671d6d88cd
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

@@ -23,6 +23,8 @@ data:
       license:
         secret: confluent-license
         key: license.txt
+    security:
+      restrictJolokia: true
     kraft:
       quorum: dynamic
       resources:

@@ -116,6 +116,8 @@ data:
       ((all > 0 && led + following >= all))
     }
   jolokia.sh: |
+    # Functions that read the MBeans of a Kafka node through Jolokia.
+
     # answer HOST MBEAN [ATTRIBUTE]: prints what the process there replies, as JSON.
     answer() {
       timeout 4 bash -c '

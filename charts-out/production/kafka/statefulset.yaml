@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: d3fddadc3ee83820c6d062073b83e7f5
+        cpgen.dev/config-checksum: c63678092c1c445a5b08d988d30228b0
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -116,12 +116,16 @@ data:
     done
     exit 1
   fallback.sh: |
-    # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
+    # Loads the shared file of this name.
+    # shellcheck disable=SC1090 # the shared file, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   node.sh: |
-    # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
+    # Loads the shared file of this name.
+    # shellcheck disable=SC1090 # the shared file, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   jolokia.sh: |
+    # Functions that read the MBeans of a Kafka node through Jolokia.
+
     # answer HOST MBEAN [ATTRIBUTE]: prints what the process there replies, as JSON.
     answer() {
       timeout 4 bash -c '
@@ -138,13 +142,90 @@ data:
     }
   jolokia-access.xml: |
     <?xml version="1.0" encoding="utf-8"?>
-    <!-- Numbers may be read, nothing else: no list, no write, no operation. -->
+    <!-- Only what probes, start scripts, the Jobs of plans and `cpgen status` read. -->
     <restrict>
       <http>
         <method>get</method>
       </http>
-      <commands>
-        <command>read</command>
-      </commands>
+      <commands/>
+      <allow>
+        <mbean>
+          <name>kafka.cluster:type=Partition,name=AtMinIsr,topic=*,partition=*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.cluster:type=Partition,name=Under*,topic=*,partition=*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.controller:type=KafkaController,name=*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.cpgen:type=Clients,*</name>
+          <attribute mode="read">*</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.log:type=Log,name=LogEndOffset,topic=__cluster_metadata,partition=0</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.log:type=Log,name=Size,topic=*,partition=*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.log:type=LogCleaner,name=DeadThreadCount</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.log:type=LogCleanerManager,name=uncleanable-partitions-count,*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.log:type=LogManager,name=OfflineLogDirectoryCount</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=FetcherLagMetrics,name=ConsumerLag,*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=KafkaServer,name=BrokerState</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=KafkaServer,name=ClusterId</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=MetadataLoader,name=CurrentMetadataVersion</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=ReplicaFetcherManager,name=*,clientId=Replica</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=ReplicaManager,name=*</name>
+          <attribute mode="read">Value</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=app-info,id=*</name>
+          <attribute mode="read">Version</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=raft-metrics</name>
+          <attribute mode="read">current-leader</attribute>
+          <attribute mode="read">current-state</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=replica-fetcher-metrics,*</name>
+          <attribute mode="read">response-total</attribute>
+        </mbean>
+        <mbean>
+          <name>kafka.server:type=socket-server-metrics,*</name>
+          <attribute mode="read">*</attribute>
+        </mbean>
+      </allow>
     </restrict>
-  checksum: "919299a44e18f7096635c894a3859baf"
+  checksum: "74ad3a1343e70aac4109b9d836676739"

@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kraft
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: "919299a44e18f7096635c894a3859baf"
+        cpgen.dev/config-checksum: "74ad3a1343e70aac4109b9d836676739"
     spec:
       serviceAccountName: orders-kraft
       automountServiceAccountToken: false

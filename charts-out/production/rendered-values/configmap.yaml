@@ -19,6 +19,8 @@ data:
     namespace: streaming
     platform:
       version: 8.3.2
+    security:
+      restrictJolokia: true
     kraft:
       quorum: dynamic
       resources:

@@ -109,10 +109,12 @@ data:
     done
     exit 1
   fallback.sh: |
-    # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
+    # Loads the shared file of this name.
+    # shellcheck disable=SC1090 # the shared file, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   node.sh: |
-    # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
+    # Loads the shared file of this name.
+    # shellcheck disable=SC1090 # the shared file, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   jolokia-access.xml: |
     <?xml version="1.0" encoding="utf-8"?>

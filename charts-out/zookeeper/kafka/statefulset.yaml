@@ -43,7 +43,7 @@ spec:
         kubectl.kubernetes.io/default-container: kafka
         prometheus.io/scrape: "true"
         prometheus.io/port: "9404"
-        cpgen.dev/config-checksum: aed89676e7d74959891b1708790f1d9d
+        cpgen.dev/config-checksum: "7a3a8ec410ba43728d5a98497622a44d"
     spec:
       serviceAccountName: orders-kafka
       automountServiceAccountToken: false

@@ -20,6 +20,8 @@ data:
     platform:
       version: 7.9.11
       metadata: zookeeper
+    security:
+      restrictJolokia: true
     zookeeper:
       resources:
         requests:

@@ -78,6 +78,7 @@ data:
     done
     exit 1
   fallback.sh: |
-    # shellcheck disable=SC1090 # the shared file of this name, or the loader that serves older pods
+    # Loads the shared file of this name.
+    # shellcheck disable=SC1090 # the shared file, or the loader that serves older pods
     if [ -e /etc/cpgen/shared-scripts/functions.sh ]; then . "/etc/cpgen/shared-scripts/${BASH_SOURCE[0]##*/}"; else . /etc/cpgen/config/functions.sh; fi
   checksum: c196ff28600a6fe6a6ec74b5a5b7f813

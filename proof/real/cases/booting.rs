@@ -1,6 +1,7 @@
 //! Whole platforms boot, and clients inside and outside the cluster send and read records.
 
 use anyhow::{Context, Result, ensure};
+use serde_json::json;
 
 use super::{Case, Shape, Shared, When};
 use crate::real::Scope;
@@ -13,6 +14,7 @@ use crate::real::stand::Stand;
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
     Case { name: "booting::quickstart", shape: Shape::Real(Shared::Nothing), when: When::Long, run: quickstart },
+    Case { name: "booting::classic", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run: classic },
     Case {
         name: "booting::zookeeper",
         shape: Shape::Real(Shared::Zookeeper),
@@ -103,6 +105,41 @@ fn quickstart(stand: &mut Stand) -> Result<String> {
     nothing_restarted(stand, &platform, "")?;
     Ok(format!("ready in {seconds:.0} s; 1000 records, none lost; no restart"))
 }
+
+/// The README's preset, after plain `kubectl apply`.
+fn classic(stand: &mut Stand) -> Result<String> {
+    stand.clear()?;
+    let wanted = of("classic", "zookeeper-classic", stand, &[]).client_side();
+    let platform = stand.platform(wanted.changed(&json!({ "platform": { "version": Line::V7.version() } })))?;
+    let seconds = platform.wait(&stand.cluster, first_boot())?;
+
+    let outside = Client::outside(&stand.cluster, &platform, Line::V7)?;
+    outside.make_topic("numbers", 6, 3)?;
+    let sent = outside.produce("numbers", Some(1_000), None, "")?.finish()?;
+    ensure!(sent.values.len() == 1_000 && outside.missing("numbers", &sent.values)? == 0, "records are lost");
+
+    let mut exporters = 0;
+    for (component, series) in EXPORTED {
+        for pod in platform.pods(&stand.cluster, component)? {
+            let page = stand.cluster.fetch(&pod, 9404, "/metrics")?;
+            ensure!(page.lines().any(|line| line.starts_with(series)), "{} shows no {series}", name(&pod));
+            exporters += 1;
+        }
+    }
+    ensure!(exporters == 10, "{exporters} exporters have answered");
+    nothing_restarted(stand, &platform, "")?;
+    Ok(format!("ready in {seconds:.0} s; 1000 records through node ports, none lost; {exporters} exporters answer"))
+}
+
+/// How a series of each component begins. The last three are stand-ins, which have only the metrics of their JVM.
+const EXPORTED: [(&str, &str); 6] = [
+    ("zookeeper", "zookeeper_"),
+    ("kafka", "kafka_server_"),
+    ("connect", "kafka_connect_"),
+    ("schema-registry", "jvm_"),
+    ("rest-proxy", "jvm_"),
+    ("ksql", "jvm_"),
+];
 
 /// Checks that no container of the selected pods restarted or was killed for its memory.
 pub fn nothing_restarted(stand: &Stand, platform: &Platform, selector: &str) -> Result<()> {

@@ -1,5 +1,6 @@
 //! `cpgen diff`.
 
+mod empty_side;
 mod origin;
 mod report;
 mod review;
@@ -34,6 +35,7 @@ pub fn run(args: &Diff, output: &mut Output) -> Result<(), Failure> {
     if let (Some(old), Some(new)) = (old.values(), new.values()) {
         input::warn_of_shared_files(old, new, output);
     }
+    output.messages.extend(empty_side::warning(&reader, &old, &new)?);
     complete_namespaces(&mut old.objects, &mut new.objects, &args.namespace);
     let (mut diff, unchecked) = assess(reader.without_marks(old.objects, &new.objects), new.objects, minor);
     let minds_unstaged = args.fail_on == FailOn::Unstaged;

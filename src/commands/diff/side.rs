@@ -99,7 +99,8 @@ impl SideReader<'_> {
         Object { reloads, ..Object::new(without_size_stamp(value), origin, &self.args.namespace, self.minor) }
     }
 
-    fn rendered(&self, path: &Path, source: &Arc<Source>, findings: &mut Findings) -> Result<Contents, Failure> {
+    /// Returns the objects that a values file renders to.
+    pub fn rendered(&self, path: &Path, source: &Arc<Source>, findings: &mut Findings) -> Result<Contents, Failure> {
         let input = Input {
             files: vec![path.to_owned()],
             kube_version: self.args.kube_version.clone(),

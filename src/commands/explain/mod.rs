@@ -8,9 +8,10 @@ use std::collections::BTreeSet;
 
 use kube_verdict::rules::Rule;
 
-use super::schema::{child, raw, wrapped};
+use super::schema::{raw, wrapped};
 use super::{Failure, Output};
 use crate::cli::Explain;
+use crate::key_help::{self, Example};
 use crate::model::Values;
 use crate::monitoring::alerts;
 use crate::renamed;
@@ -21,7 +22,10 @@ pub use key::find;
 pub fn run(args: &Explain, output: &mut Output) -> Result<(), Failure> {
     let word = args.path.as_deref().unwrap_or_default();
     let text = match named(word) {
-        Some(text) => text,
+        // `anti-affinity` is a rule, and also what people call a key.
+        Some(text) => {
+            text + &examples("\nEXAMPLE OF THE KEY", key_help::answer_word(word, 0).filter(Example::has_values))
+        }
         None => key_or_matches(word)?,
     };
     output.text = text.into_bytes();
@@ -48,12 +52,32 @@ fn named(word: &str) -> Option<String> {
 fn key_or_matches(word: &str) -> Result<String, Failure> {
     let root = raw();
     let defaults = serde_json::to_value(Values::default()).unwrap_or_default();
-    match find(&root, &defaults, word) {
-        Ok(key) => Ok(property::page(&key.path)?.unwrap_or_else(|| key::page(&root, &key))),
-        // A path into a section is a misspelled key, and its error names the right one.
-        Err(error) if word.split_once('.').is_some_and(|(first, _)| child(&root, &root, first).is_some()) => Err(error),
-        Err(error) => search::matches(&root, word).ok_or(error),
+    let error = match find(&root, &defaults, word) {
+        Ok(key) => {
+            let page = || key::page(&root, &key) + &examples("\nEXAMPLES", key_help::examples_of(&key.path));
+            return Ok(property::page(&key.path)?.unwrap_or_else(page));
+        }
+        Err(error) => error,
+    };
+
+    let is_key = |(end, _): &(usize, &str)| find(&root, &defaults, &word[..*end]).is_ok();
+    let known_steps = word.match_indices('.').take_while(is_key).count();
+    let answer = examples("IN CPGEN", key_help::answer_word(word, known_steps));
+    // A path into a section is a misspelled key, and its error names the right one.
+    let matches = (known_steps == 0).then(|| search::matches(&root, word)).flatten();
+    match matches {
+        Some(matches) if answer.is_empty() => Ok(matches),
+        Some(matches) => Ok(format!("{answer}\n{matches}")),
+        None if answer.is_empty() => Err(error),
+        None => Ok(answer),
     }
+}
+
+/// Returns values to paste below a title, or nothing if there are none.
+fn examples(title: &str, examples: impl IntoIterator<Item = Example>) -> String {
+    let indented = |example: Example| String::from_iter(example.as_file().lines().map(|line| format!("    {line}\n")));
+    let blocks = Vec::from_iter(examples.into_iter().map(indented));
+    if blocks.is_empty() { String::new() } else { format!("{title}:\n{}", blocks.join("\n")) }
 }
 
 /// Returns the reason for a rule, with a mistake and its correction.

@@ -2,12 +2,13 @@
 
 mod access;
 mod appended;
+mod extra_deploy;
 mod generation;
 mod in_place;
 mod listeners;
 mod live;
 mod nodes;
-mod tables;
+pub(super) mod tables;
 mod values;
 
 use kube_verdict::source::Findings;

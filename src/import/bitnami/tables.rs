@@ -1,6 +1,6 @@
 //! The keys of the chart that need no code of their own.
 
-use super::nodes;
+use super::{extra_deploy, nodes};
 use crate::import::engine::report::Fate;
 use crate::import::engine::{Hit, PATCH_POD, Writer, recognize, row, scheduling};
 use crate::import::platform::{Conversion, LOG4J, Row, To, pod, process};
@@ -40,7 +40,7 @@ pub const CHART: &[Row] = &[
     row("clusterDomain", To::Code(pod::cluster_domain)),
     row("commonLabels", To::Texts("labels")),
     row("commonAnnotations", To::Texts("annotations")),
-    row("extraDeploy", To::Open("apply these objects yourself")),
+    row("extraDeploy", To::Code(extra_deploy::convert)),
     row("diagnosticMode", OWN),
     row("serviceBindings", To::Feature("cpgen renders no Secrets for clients")),
     row("usePasswordFiles", OWN),

@@ -6,8 +6,8 @@ mod first;
 mod image;
 mod kafka;
 mod members;
-mod servers;
-mod workload;
+pub(super) mod servers;
+pub(super) mod workload;
 
 use kube_verdict::source::Findings;
 

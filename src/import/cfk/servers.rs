@@ -29,7 +29,7 @@ const ROWS: &[Row] = &[
 
 const MONITOR: To = To::Open("cpgen runs its own, without TLS or authentication; see controlCenter.nextGeneration");
 
-const CONNECT: &[Row] = &[
+pub const CONNECT: &[Row] = &[
     row("build", To::Open("name each in connect.plugins, with a checksum: see docs/connect.md")),
     row("groupID", To::Text("groupId")),
     row("keyConverterType", To::Property("key.converter")),

@@ -19,6 +19,7 @@ use std::sync::Arc;
 use kube_verdict::source::{Finding, Findings, Source};
 
 pub use chart::CHARTS;
+pub(super) use component::shared::ROWS as SHARED_ROWS;
 pub use release::Options;
 
 use super::Imported;

@@ -15,7 +15,7 @@ use crate::model::part::lines::Feature;
 
 const PLUGINS: To = To::Open("cpgen builds no image: name each plugin in connect.plugins, as docs/connect.md shows");
 
-const WORKERS: &[Row] = &[
+pub const WORKERS: &[Row] = &[
     row("version", To::Drop("Connect has platform.version")),
     row("groupId", To::Text("groupId")),
     row("configStorageTopic", To::Property("config.storage.topic")),

@@ -1,12 +1,12 @@
 //! Resources of Strimzi, from `v1alpha1` to `v1`.
 
 mod addresses;
-mod connect;
+pub(super) mod connect;
 mod entities;
 mod listeners;
 mod members;
 mod nodes;
-mod workload;
+pub(super) mod workload;
 
 use std::collections::HashSet;
 

@@ -22,7 +22,7 @@ pub const ROWS: &[Row] = &[
     row("tlsSidecar", OWN),
 ];
 
-const TEMPLATE: &[Row] = &[
+pub const TEMPLATE: &[Row] = &[
     row("podDisruptionBudget.maxUnavailable", To::Number("disruptionBudget.maxUnavailable")),
     row("serviceAccount.metadata.annotations", To::Texts("serviceAccount.annotations")),
     row("bootstrapService.metadata.annotations", To::Texts("service.annotations")),

@@ -90,13 +90,26 @@ pub struct Exporter {
     pub enabled: bool,
     /// The port that Prometheus scrapes.
     pub port: Port,
-    /// Configuration file of the JMX exporter, as YAML. Unset: cpgen's own rules.
+    /// The whole configuration file of the JMX exporter, as YAML. It replaces cpgen's own rules, which its alerts and
+    /// dashboards need. To add rules, use `extraRules`.
     pub rules: Option<Value>,
+    /// MBeans and rules in addition to cpgen's own, under a name that you choose. They restart no pods.
+    pub extra_rules: IndexMap<String, ExtraRules>,
+}
+
+/// Further metrics of the JMX exporter.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize, JsonSchema)]
+#[serde(default, deny_unknown_fields, rename_all = "camelCase")]
+pub struct ExtraRules {
+    /// The MBeans to read: `["debezium.*:*"]`. The exporter reads no others than these and cpgen's own.
+    pub object_names: Vec<String>,
+    /// Rules as the JMX exporter has them: `[{ pattern: "debezium.*" }]`. They come after cpgen's, and the first match wins.
+    pub rules: Vec<Value>,
 }
 
 impl Default for Exporter {
     fn default() -> Exporter {
-        Exporter { enabled: true, port: Port(9404), rules: None }
+        Exporter { enabled: true, port: Port(9404), rules: None, extra_rules: IndexMap::new() }
     }
 }
 

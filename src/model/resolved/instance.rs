@@ -1,15 +1,13 @@
 use indexmap::IndexMap;
 use kafka_verdict::dialect::cpgen as dialect;
 use kube_verdict::source::Findings;
-use kube_verdict::yaml;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
 use super::pod::{self, Handler, Java, METRICS, NamedPort};
 use super::volumes::{Claim, Volumes};
-use super::{Component, Context, Endpoint, Files, License, TemplateObject, naming, placement, service};
+use super::{Component, Context, Endpoint, Files, License, PlacedExporter, TemplateObject, naming, placement, service};
 use crate::model::part::expose::Expose;
-use crate::model::part::image::Image;
 use crate::model::part::lines::Feature;
 use crate::model::part::logging::LogFormat;
 use crate::model::part::secret::SecretKey;
@@ -73,6 +71,9 @@ pub struct Instance {
     /// Derived properties whose values are in Secrets.
     #[serde(skip)]
     pub secrets: IndexMap<String, SecretKey>,
+    /// Its JMX exporter, if it runs one.
+    #[serde(skip)]
+    pub(crate) exporter: Option<PlacedExporter>,
     /// True if its process reloads certificates.
     #[serde(skip)]
     pub(crate) needs_tls_agent: bool,
@@ -180,6 +181,7 @@ impl Instance {
             restricts_urls: context.version(&workload.version).has(Feature::AllowedUrls),
             startup: super::Startup::default(),
             downloads: Vec::new(),
+            exporter: None,
             needs_tls_agent: false,
             makes_key_stores: false,
             https_secret: None,
@@ -355,7 +357,7 @@ impl Instance {
         super::labels::check(context, plan, findings);
         super::free_form::check(context, plan, findings);
         super::configuration::check(context, plan, findings);
-        check_agents(context, plan, findings);
+        self.exporter = PlacedExporter::new(context, plan, findings);
         check_logging(context, plan, findings);
         super::amounts::check_heap(context, plan, findings);
         super::amounts::check_replication(context, plan, findings);
@@ -372,19 +374,8 @@ impl Instance {
         if live.is_any() {
             self.add_config_map("configmap-live.yaml", "live", live, true);
         }
-        if workload.exporter.enabled {
-            let mut rules = Files::default();
-            match &workload.exporter.rules {
-                // The content of a file, from `--set-file`.
-                Some(serde_json::Value::String(text)) => rules.text("exporter.yaml", text.clone()),
-                Some(own) => {
-                    let mut text = String::new();
-                    yaml::write(own, &mut text);
-                    rules.text("exporter.yaml", text)
-                }
-                None => rules.file("exporter.yaml", &format!("{}/exporter.yaml", plan.component.name)),
-            };
-            self.add_config_map("configmap-exporter.yaml", "exporter", rules, true);
+        if let Some(files) = self.exporter.as_ref().map(|exporter| exporter.files(plan.component.name)) {
+            self.add_config_map("configmap-exporter.yaml", "exporter", files, true);
         }
         let mut secrets = workload.config_from_secrets.clone();
         if needs_license(context, plan)
@@ -461,21 +452,6 @@ pub fn unless_set(
         }
     }
     secrets
-}
-
-/// Warns if Confluent's image lacks the exporter that the values need.
-fn check_agents(context: &Context, plan: &InstancePlan, findings: &mut Findings) {
-    let workload = plan.workload;
-    let version = context.version(&workload.version);
-    if workload.exporter.enabled && !version.has_agents() && workload.image == Image::default() {
-        let sentence = format!("images of {} have no JMX exporter, so there are no metrics", version.0);
-        let path = match &workload.version {
-            Some(_) => [&plan.section[..], &["version"]].concat(),
-            None => vec!["platform", "version"],
-        };
-        let fix = "take 6.2.0 or later, or set `defaults.exporter.enabled: false`";
-        context.warning(findings, "no-agents", &path, sentence, fix);
-    }
 }
 
 /// Reports logs in JSON from a version whose Log4j cannot escape texts.

@@ -111,42 +111,20 @@ impl Item<'_> {
                 (None, Some(near)) => format!("did you mean `{near}`?"),
                 (None, None) if fields.is_empty() => "remove it: nothing can be set here".to_owned(),
                 (None, None) if fields.len() <= MOST_NAMES => format!("the keys here are {}", listed(fields)),
-                (None, None) => "remove it, or see `cpgen show values` for every key".to_owned(),
+                (None, None) => "remove it, or search for the key with `cpgen explain WORD`".to_owned(),
             },
         };
         let finding = Finding::error("unknown-key", path, sentence, fix).at(place);
         self.reader.found.borrow_mut().push(finding);
     }
 
-    /// Returns the fix for a key of another place: a name that users know from other tools, or a key that exists one level
-    /// deeper.
+    /// Returns the fix for a name that users know from other tools.
     fn elsewhere(&self, key: &str, fields: &[&str]) -> Option<String> {
         let synonyms = self.reader.formats.synonyms.iter().filter(|(word, _)| is_same(word, key));
-        let known = synonyms.map(|(_, path)| *path).find_map(|path| match path.strip_prefix('.') {
+        synonyms.map(|(_, path)| *path).find_map(|path| match path.strip_prefix('.') {
             Some(path) => Some(format!("write `{path}` at the top of the file")),
-            None if fields.contains(&path.split('.').next().unwrap_or_default()) => Some(format!("write `{path}`")),
-            None => self.deeper(path, fields),
-        });
-        known.or_else(|| self.deeper(key, fields))
-    }
-
-    /// Returns the fix for a path that exists in sections of this node. The defaults below the node have all keys.
-    fn deeper(&self, path: &str, fields: &[&str]) -> Option<String> {
-        let Node::Map(map) = &self.tree.node else { return None };
-        let (first, rest) = path.split_at(path.find('.').unwrap_or(path.len()));
-        let known = |section: &Node| match section {
-            Node::Map(inner) => inner
-                .iter()
-                .find(|(key, entry)| entry.key.is_default() && is_same(key, first))
-                .map(|(key, _)| key.clone()),
-            _ => None,
-        };
-        let sections = fields.iter().filter_map(|name| Some((name, map.get(*name)?)));
-        let paths: Vec<String> = sections
-            .filter_map(|(name, section)| Some(format!("{name}.{}{rest}", known(&section.value.node)?)))
-            .take(MOST_NAMES)
-            .collect();
-        write_one_of(&paths)
+            None => fields.contains(&path.split('.').next()?).then(|| format!("write `{path}`")),
+        })
     }
 
     /// Reports a word that is not one of the choices.

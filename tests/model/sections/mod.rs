@@ -182,6 +182,13 @@ fn defaults() -> Vec<Case> {
             let all: Vec<_> = o.of_kind("ConfigMap").filter_map(|map| map["data"]["exporter.yaml"].as_str()).collect();
             all.len() == 9 && all.iter().all(|text| text.contains("own"))
         }),
+        case(
+            json!({ "defaults": { "exporter": { "enabled": true, "extraRules": { "a": { "objectNames": ["own:*"], "rules": [{ "pattern": "own" }] } } } } }),
+            |o| {
+                let all = o.of_kind("ConfigMap").filter_map(|map| map["data"]["exporter.yaml"].as_str());
+                all.filter(|text| text.contains("own:*")).count() == 9
+            },
+        ),
         case(json!({ "defaults": { "logging": { "level": "ERROR", "loggers": { "own": "TRACE" } } } }), |o| {
             logs(o, |text| {
                 text.contains("rootLogger.level=ERROR") && text.contains("=own\n") && text.contains("level=TRACE")
@@ -415,6 +422,7 @@ fn every_key_has_a_case() {
             "teams",
             "$schema",
             "extra",
+            "extraObjects",
             "accept",
             "gitops",
         ]

@@ -85,7 +85,7 @@ pub(crate) fn add_stage_job(instance: &mut Instance, plan: &InstancePlan, task: 
 /// Returns the settings of a pod whose program serves metrics.
 pub(crate) fn measuring_workload(context: &Context) -> Workload {
     let own = &context.values.monitoring.lag;
-    let exporter = Exporter { enabled: true, port: own.port, rules: None };
+    let exporter = Exporter { enabled: true, port: own.port, ..Exporter::default() };
     Workload { resources: own.resources.clone(), heap: None, exporter, ..program_workload(context) }
 }
 

@@ -202,7 +202,12 @@ impl<'a> Nodes<'a> {
         if let Some(brokers) = context.facts.brokers.as_ref().filter(|_| self.has_jolokia()) {
             config.file("jolokia-access.xml", context.jolokia_access());
             live.addresses("brokers", &brokers.hosts);
-            live.file("traffic.jar", "traffic/cpgen.jar");
+            if context.values.kafka.traffic_agent {
+                live.file("traffic.jar", "traffic/cpgen.jar");
+            } else {
+                // A broker loads the agent at its start, and a change of the live files restarts nothing.
+                config.text("no-traffic-agent", "true\n".to_owned());
+            }
             gate::add_agent(context, pool, instance);
         }
         if let Some(controller) = &self.controller {

@@ -72,6 +72,9 @@ component! {
     /// Protects partitions while brokers restart. A restarted broker becomes Ready only when it has caught up,
     /// and a broker does not stop while another one is down.
     roll_gate: RollGate = RollGate::default(),
+    /// Load `traffic.jar` into each broker. It keeps the last minute of the metrics about clients, from which `cpgen status`
+    /// finds their errors. Changing it restarts the brokers.
+    traffic_agent: bool = true,
     /// A Job that spreads the partitions over the brokers. Plans that move partitions take their throttle from here too.
     rebalance: Rebalance = Rebalance::default(),
     /// An admission policy that lets the API server refuse a scale-down of brokers that are not drained.

@@ -21,7 +21,8 @@ use crate::observe::traffic::Occurrences;
 use crate::observe::{Fact, Observation, Reason, pod, roll};
 
 const CHECK: &str = "what clients get";
-const NO_AGENT: &str = "brokers of cpgen 0.5 or older, or without `kafka.rollGate`, do not report it";
+const NO_AGENT: &str =
+    "brokers of cpgen 0.5 or older, or without `kafka.rollGate` or `kafka.trafficAgent`, do not report it";
 /// A stranger can cause any number of different warnings.
 const MOST_WARNINGS_OF_KIND: usize = 20;
 

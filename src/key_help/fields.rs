@@ -1,16 +1,13 @@
-//! The help for an unknown key that is a field of a pod or a Service: the key that sets it, or a patch.
+//! The help for an unknown key that is a field of a pod or a Service, and that no key of cpgen sets: a patch.
 
 use kube_verdict::schema::{Minor, Shape};
 use serde_json::json;
 
 use crate::model::resolved::{DEPLOYMENT, Instance, STATEFUL_SET};
-use crate::model::synonyms::SYNONYMS;
 use crate::values::Tree;
 
 /// How the fields of a Service begin that open it to clients outside.
 const EXPOSING: [&str; 6] = ["type", "ports", "loadBalancer", "nodePort", "external", "allocateLoadBalancer"];
-/// Top-level keys of charts for a web UI, in lower case and without separators.
-const WEB_UIS: [&str; 7] = ["ui", "kafkaui", "kafbat", "kafbatui", "akhq", "kafdrop", "kowl"];
 
 /// True if the `spec` of this kind has the field.
 fn is_field(kind: &str, name: &str) -> bool {
@@ -29,9 +26,6 @@ pub(super) fn fix<'p>(path: &[&str], tree: &Tree, instance: impl FnOnce() -> Opt
     };
     let value = tree.get(path)?.to_json();
     match *keys {
-        [] if WEB_UIS.contains(&section[0].to_lowercase().replace(['-', '_'], "").as_str()) => {
-            Some("remove it: a web UI is an application with a binding, as docs/web-ui.md shows for Kafbat UI".to_owned())
-        }
         ["service", field] if EXPOSING.iter().any(|start| field.starts_with(start)) => Some(match section[0] {
             "kafka" => "clients need an address for each broker: write `kafka.listeners.external.expose`, with `loadBalancer` or `nodePort` below it".to_owned(),
             "kraft" | "zookeeper" => "remove it: only brokers connect to these servers".to_owned(),
@@ -43,7 +37,7 @@ pub(super) fn fix<'p>(path: &[&str], tree: &Tree, instance: impl FnOnce() -> Opt
             let service = service.min_by_key(|object| object.name != instance.service)?;
             Some(patch("Service", &service.name, json!({ field: value })))
         }
-        [field] if is_field("Pod", field) && SYNONYMS.iter().all(|(word, _)| *word != field) => {
+        [field] if is_field("Pod", field) => {
             let kinds = [(STATEFUL_SET, "StatefulSet"), (DEPLOYMENT, "Deployment")];
             let instance = instance()?;
             let (_, kind) = kinds.iter().find(|(file, _)| instance.objects.iter().any(|object| object.template == *file))?;

@@ -1,0 +1,14 @@
+# Source: cpgen/ksql/serviceaccount.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: cp-ksql
+  labels:
+    app.kubernetes.io/name: ksql
+    app.kubernetes.io/component: server
+    cpgen.dev/platform: cp
+    cpgen.dev/cluster: main
+    app.kubernetes.io/part-of: confluent-platform
+    app.kubernetes.io/version: "7.9.11"
+    app.kubernetes.io/managed-by: cpgen
+automountServiceAccountToken: false
