@@ -14,11 +14,11 @@ use crate::real::stand::Stand;
 /// These cases run on real nodes.
 pub const CASES: &[Case] = &[
     Case { name: "booting::quickstart", shape: Shape::Real(Shared::Nothing), when: When::Long, run: quickstart },
-    Case { name: "booting::classic", shape: Shape::Real(Shared::Nothing), when: When::LongNewest, run: classic },
+    Case { name: "booting::classic", shape: Shape::Real(Shared::Nothing), when: When::Gate, run: classic },
     Case {
         name: "booting::zookeeper",
         shape: Shape::Real(Shared::Zookeeper),
-        when: When::Gate,
+        when: When::Long,
         run: |stand| boots(stand, zookeeper),
     },
     Case {
@@ -131,14 +131,14 @@ fn classic(stand: &mut Stand) -> Result<String> {
     Ok(format!("ready in {seconds:.0} s; 1000 records through node ports, none lost; {exporters} exporters answer"))
 }
 
-/// How a series of each component begins. The last three are stand-ins, which have only the metrics of their JVM.
+/// How a series of each component begins. The last three are stand-ins, which answer only if their options load the exporter.
 const EXPORTED: [(&str, &str); 6] = [
     ("zookeeper", "zookeeper_"),
     ("kafka", "kafka_server_"),
     ("connect", "kafka_connect_"),
-    ("schema-registry", "jvm_"),
-    ("rest-proxy", "jvm_"),
-    ("ksql", "jvm_"),
+    ("schema-registry", "recorder_up"),
+    ("rest-proxy", "recorder_up"),
+    ("ksql", "recorder_up"),
 ];
 
 /// Checks that no container of the selected pods restarted or was killed for its memory.
