@@ -60,8 +60,9 @@ impl Example {
 
     /// True if a message may repeat these values, which come from the user's file.
     pub(super) fn may_be_shown(&self) -> bool {
-        let line = self.as_line();
-        line.len() <= LONGEST_COPY && !line.contains('`') && passwords::places(&self.values).is_empty()
+        let line = flow(&self.values);
+        let may_be_secret = self.values.has_file_text() || !passwords::places(&self.values).is_empty();
+        line.len() <= LONGEST_COPY && !line.contains('`') && !may_be_secret
     }
 
     /// True if there are values to write.
@@ -85,10 +86,6 @@ impl Example {
     pub fn as_file(&self) -> String {
         let comments = String::from_iter(self.notes.iter().map(|note| format!("# {note}\n")));
         if self.has_values() { comments + &write(&self.values, false) } else { comments }
-    }
-
-    fn as_line(&self) -> String {
-        flow(&self.values)
     }
 }
 

@@ -8,12 +8,13 @@ use std::cmp::Reverse;
 
 use kafka_verdict::property::{self, Version};
 use kube_verdict::source::Place;
+use serde_json::json;
 
 use super::Example;
 use super::vocabulary::{self, ANY_SECTION, Recipe, Word, is_wrapper, letters, path_in, section_named};
 use crate::model::component::COMPONENTS;
 use crate::model::{Values, defaults};
-use crate::values::{Entry, Map, Node, Tree};
+use crate::values::{Entry, Map, Node, Tree, from_value};
 
 /// The section of a key that is written without one.
 const USUAL_SECTION: &str = "kafka";
@@ -293,7 +294,13 @@ impl<'t> Question<'t> {
 
         written.text_at(&[])?;
         let example = Example::new(&[&section[..], &["config", property.name]].concat(), written.clone());
-        example.may_be_shown().then(|| Answer { example, matched: vec![wanted], has_own_value: true })
+        if example.may_be_shown() {
+            return Some(Answer { example, matched: vec![wanted], has_own_value: true });
+        }
+
+        let reference = from_value(json!({ "secret": "my-secret", "key": "password" }));
+        let example = Example::new(&[&section[..], &["configFromSecrets", property.name]].concat(), reference);
+        Some(Answer { example, matched: vec![wanted], has_own_value: false })
     }
 }
 

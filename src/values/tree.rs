@@ -129,6 +129,15 @@ impl Tree {
         Finding { sentence, fix: "set numbers, words and choices with `--set`".to_owned(), ..finding }
     }
 
+    /// True if `--set-file` has read this value, or one in it.
+    pub(crate) fn has_file_text(&self) -> bool {
+        match &self.node {
+            Node::Null | Node::Scalar { .. } => self.is_file_text(),
+            Node::List(items) => items.iter().any(Tree::has_file_text),
+            Node::Map(map) => map.values().any(|entry| entry.value.has_file_text()),
+        }
+    }
+
     fn is_file_text(&self) -> bool {
         self.place.source.name == Class::File.flag()
     }

@@ -96,6 +96,12 @@ fn a_mere_slip_keeps_the_help_of_the_reader() {
 fn an_answer_repeats_no_password_and_turns_nothing_on() {
     let [(_, fix)] = &errors("connect: { customEnv: { DB_PASSWORD: hunter2-MARKED } }")[..] else { panic!() };
     assert!(fix.contains("connect: { env: ") && !fix.contains("MARKED"), "{fix}");
+    let expected = json!({ "ssl.keystore.password": { "secret": "my-secret", "key": "password" } });
+    assert_eq!(answer("kafka: { sslKeystorePassword: MARKED }")["kafka"]["configFromSecrets"], expected);
+
+    let run = Folder::with(&[("file", "MARKED")]).run(&["render", "--set-file", "kafka.customEnv.A=file"]);
+    assert!(run.stderr.contains("kafka: { env: ") && !run.stderr.contains("MARKED"), "{}", run.stderr);
+
     assert!(errors("kafka: { externalAccess: { enabled: false } }")[0].1.starts_with("remove it: "));
 }
 
