@@ -352,3 +352,21 @@ recipes:
   - key: mirrors
     value: { east: { source: { bootstrap: "kafka.east.example.com:9092" }, topics: [orders] } }
     words: mirrorMaker mirrorMaker2 mm2
+
+  # Sections that no word leads to. `cpgen explain` shows these for them.
+
+  - { key: kafka.pools, value: { large: { replicas: 3, nodeIds: { first: 100 }, storage: { disk0: { size: 2Ti } } } } }
+  - { key: kafka.rollGate, value: { closeBudget: true }, note: node drains then wait while Kafka cannot spare a pod }
+  - { key: kafka.brokers, value: { "0": { config: { num.io.threads: 16 } } } }
+  - key: kafka.authorization
+    value: { superUsers: [admin] }
+    with: { security: { mode: strict } }
+  - { key: connect.clusters, value: { cdc: { replicas: 3 } } }
+  - { key: clientQuotas, value: { reports: { producerByteRate: 10Mi } } }
+  - { key: groups, value: { billing: { config: { consumer.session.timeout.ms: 50000 } } } }
+  - { key: schemas, value: { orders-value: { file: order.avsc, compatibility: BACKWARD } }, note: the file lies beside the values }
+  - { key: teams, value: { shop: { owns: [shop.], topics: { shop.orders: { partitions: 6 } } } } }
+  - { key: provisioning.schedule, value: "0 3 * * *", with: { topics: { orders: {} } } }
+  - key: gitops.runner
+    value: { tool: argocd, alwaysRoll: true, image: "registry.example.com/cpgen:runner" }
+    with: { namespace: streaming }

@@ -29,6 +29,12 @@ fn every_example_renders() {
         .par_iter()
         .filter_map(|example| {
             let values: Value = serde_yaml::from_str(example).unwrap();
+            // Only the binary loads the file of a schema.
+            if values.get("schemas").is_some() {
+                let run = Folder::with(&[("values.yaml", example), ("order.avsc", "\"string\"")]).run(&["render"]);
+                return (run.code != 0).then_some(run.stderr);
+            }
+
             let around = match &values {
                 _ if values.get("zookeeper").is_some() => json!({ "platform": { "version": "7.9.11" } }),
                 _ if values.get("controlCenter").is_some() => {
