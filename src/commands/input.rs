@@ -15,7 +15,7 @@ use crate::model::{Platform, Values, apply_shared_defaults, defaults};
 use crate::pipeline;
 use crate::plan::{Side, file_key};
 use crate::reach::Reach;
-use crate::values::{Entry, LARGEST_FILE, Map, Node, Sets, Tree, decode, decode_named, layer, nearest, set};
+use crate::values::{LARGEST_FILE, Sets, Tree, decode, decode_named, layer, nearest, set};
 
 /// The values file of the current folder.
 pub const USUAL_FILE: &str = "values.yaml";
@@ -120,12 +120,7 @@ fn flags(input: &Input) -> Tree {
 /// Returns a tree with `text` at `path`. `source` is the name of its source.
 fn one(source: &str, path: &[&str], text: &str) -> Tree {
     let place = Place { source: Source::new(source, text), line: 1, column: 1, length: text.chars().count().max(1) };
-    let mut tree = Tree::scalar(text, true, place.clone());
-    for key in path.iter().rev() {
-        let entry = Entry { key: place.clone(), value: tree };
-        tree = Tree { node: Node::Map(Map::from([(key.to_string(), entry)])), place: place.clone() };
-    }
-    tree
+    Tree::scalar(text, true, place).nested_at(path)
 }
 
 fn built_in_map() -> Tree {

@@ -4,7 +4,7 @@ use kube_verdict::source::{Findings, Place};
 
 use crate::model::{FORMATS, Values, apply_shared_defaults, defaults};
 use crate::passwords;
-use crate::values::{Entry, Map, Node, Tree, layer, read, text_scalar, write};
+use crate::values::{Node, Tree, layer, read, text_scalar, write};
 
 /// The most bytes of the user's own value that a help repeats.
 const LONGEST_COPY: usize = 400;
@@ -21,12 +21,7 @@ pub struct Example {
 impl Example {
     /// Returns an example that sets `value` at `path`.
     pub(super) fn new(path: &[impl AsRef<str>], value: Tree) -> Example {
-        let place = value.place.clone();
-        let values = path.iter().rev().fold(value, |inner, key| {
-            let entry = Entry { key: place.clone(), value: inner };
-            Tree { node: Node::Map(Map::from([(key.as_ref().to_owned(), entry)])), place: place.clone() }
-        });
-        Example { values, notes: Vec::new() }
+        Example { values: value.nested_at(path), notes: Vec::new() }
     }
 
     /// Returns the advice to remove a key, for this reason.

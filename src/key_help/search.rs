@@ -6,15 +6,16 @@
 
 use std::cmp::Reverse;
 
-use kafka_verdict::property::{self, Version};
+use kafka_verdict::property;
 use kube_verdict::source::Place;
 use serde_json::json;
 
 use super::Example;
-use super::vocabulary::{self, ANY_SECTION, Recipe, Word, is_wrapper, letters, path_in, section_named};
+use super::vocabulary::{self, ANY_SECTION, Recipe, Word, is_wrapper, path_in, section_named};
 use crate::model::component::COMPONENTS;
+use crate::model::resolved::of_kafka;
 use crate::model::{Values, defaults};
-use crate::values::{Entry, Map, Node, Tree, from_value};
+use crate::values::{Entry, Map, Node, Tree, from_value, letters};
 
 /// The section of a key that is written without one.
 const USUAL_SECTION: &str = "kafka";
@@ -288,9 +289,8 @@ impl<'t> Question<'t> {
 
         let section = self.sections().into_iter().find(|section| section[0] != "defaults")?;
         let server = COMPONENTS.iter().find(|component| component.key == section[0])?.server?;
-        let (major, minor) = Values::default().platform.version.minor();
-        let property =
-            property::all(server, Version::of_platform(major, minor)).find(|one| letters(one.name) == wanted)?;
+        let version = of_kafka(&Values::default().platform.version);
+        let property = property::all(server, version).find(|one| letters(one.name) == wanted)?;
 
         written.text_at(&[])?;
         let example = Example::new(&[&section[..], &["config", property.name]].concat(), written.clone());

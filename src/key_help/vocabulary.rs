@@ -8,7 +8,7 @@ use super::Example;
 use crate::import::{self, Target};
 use crate::model::component::COMPONENTS;
 use crate::model::defaults;
-use crate::values::{Node, Tree, parse};
+use crate::values::{Node, Tree, letters, parse};
 
 /// The first step of a key that several components have.
 pub(super) const ANY_SECTION: &str = "SECTION";
@@ -56,11 +56,6 @@ fn items(key: &str) -> &'static [Tree] {
 /// Returns the words that a field of the file lists.
 fn listed<'t>(tree: &'t Tree, path: &[&str]) -> impl Iterator<Item = &'t str> + use<'t> {
     tree.text_at(path).unwrap_or_default().split_whitespace()
-}
-
-/// Returns a name without case and separators, so that `anti-affinity` equals `antiAffinity`.
-pub(super) fn letters(name: &str) -> String {
-    name.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
 impl Recipe {
@@ -214,13 +209,10 @@ pub fn all_examples() -> Vec<Example> {
             _ => vec![""],
         };
         let paths = sections.into_iter().filter_map(|section| path_in(&recipe.key, &[section], defaults()));
-        let mut own = Vec::from_iter(paths.map(|path| recipe.example(&path)));
+        let (readable, others): (Vec<_>, _) = paths.map(|path| recipe.example(&path)).partition(Example::is_readable);
 
         // A recipe that no section takes stays, so that its test fails.
-        if own.iter().any(Example::is_readable) {
-            own.retain(Example::is_readable);
-        }
-        examples.extend(own);
+        examples.extend(if readable.is_empty() { others } else { readable });
     }
     examples
 }

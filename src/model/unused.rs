@@ -99,11 +99,14 @@ fn of_metadata_store(context: &Context, instances: &[Instance]) -> Vec<Unused> {
     const SECTION: &str = "unused-section";
     let (values, metadata) = (context.values, context.facts.metadata);
     let version = context.version(&values.kafka.version);
-    let version_key = if values.kafka.version.is_some() { "kafka.version" } else { "platform.version" };
-    let choose_store = |store: &str, is_supported: bool| match version_key {
-        _ if is_supported => format!("platform: {{ metadata: {store} }}"),
-        "platform.version" => format!("platform: {{ version: {BRIDGE}, metadata: {store} }}"),
-        _ => format!("platform: {{ metadata: {store} }}` and `kafka: {{ version: {BRIDGE} }}"),
+    let choose_store = |store: &str, is_supported: bool| {
+        if is_supported {
+            format!("platform: {{ metadata: {store} }}")
+        } else if values.kafka.version.is_some() {
+            format!("platform: {{ metadata: {store} }}` and `kafka: {{ version: {BRIDGE} }}")
+        } else {
+            format!("platform: {{ version: {BRIDGE}, metadata: {store} }}")
+        }
     };
     let mut unused = Vec::new();
 

@@ -81,14 +81,14 @@ impl<'t> Search<'t> {
             Node::List(items) => {
                 let mut flag = None;
                 for (index, item) in items.iter().enumerate() {
-                    let own = scalar(item).filter(|word| word.starts_with('-'));
+                    let own = item.text_at(&[]).filter(|word| word.starts_with('-'));
                     self.below(Step::Index(index), flag.filter(|_| own.is_none()).unwrap_or(name), item);
                     flag = own.filter(|word| !word.contains('='));
                 }
             }
             Node::Map(map) => {
                 // A variable is `KEY: { value: ... }` in values, and `{ name: KEY, value: ... }` in a pod.
-                let variable = || tree.get(&["name"]).and_then(scalar).unwrap_or(name);
+                let variable = || tree.text_at(&["name"]).unwrap_or(name);
                 for (key, entry) in map {
                     if self.is_skipped(&entry.value) {
                         continue;
@@ -144,8 +144,4 @@ impl<'t> Search<'t> {
             || self.is_below(&["stringData"])
             || is_prose() && first_secret(text).is_some()
     }
-}
-
-fn scalar(tree: &Tree) -> Option<&str> {
-    if let Node::Scalar { text, .. } = &tree.node { Some(text) } else { None }
 }

@@ -96,6 +96,9 @@ fn blind_alerts_of(instance: &Instance, platform: &Platform, templates: &Templat
     let dropped = rules_of(&built_in).iter().filter(|rule| !rules_of(&replacement).contains(rule));
     let beginnings = Vec::from_iter(dropped.filter_map(|rule| rule["name"].as_str()?.split('$').next()));
     let alerts = alerts_on_series(platform, instance, &beginnings);
+    if alerts.is_empty() {
+        return None;
+    }
 
     let (named, others) = alerts.split_at(alerts.len().min(MOST_NAMES));
     let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
@@ -104,6 +107,5 @@ fn blind_alerts_of(instance: &Instance, platform: &Platform, templates: &Templat
         "move your rules to `{}`, or list these alerts in `monitoring.alerts.disabled`",
         exporter.key("extraRules")
     );
-    (!alerts.is_empty())
-        .then(|| Finding::warning("blind-alerts", exporter.key("rules"), sentence, fix).at(&exporter.place))
+    Some(Finding::warning("blind-alerts", exporter.key("rules"), sentence, fix).at(&exporter.place))
 }

@@ -1,5 +1,6 @@
 //! Puts `extraObjects` among the rendered objects. From there on, they go the way of objects from the user's templates.
 
+use std::cell::LazyCell;
 use std::collections::HashMap;
 
 use kube_verdict::drop_nulls;
@@ -36,8 +37,9 @@ fn file_word(text: &str) -> String {
 
 /// Gives the findings about these objects their place in the values.
 pub(super) fn with_places(findings: Findings, platform: &Platform) -> impl Iterator<Item = Finding> {
-    let places =
-        HashMap::<_, _>::from_iter(platform.extra_objects.iter().map(|extra| (object(extra).id(), &extra.place)));
+    let places = LazyCell::new(|| {
+        HashMap::<_, _>::from_iter(platform.extra_objects.iter().map(|extra| (object(extra).id(), &extra.place)))
+    });
     findings.into_iter().map(move |finding| {
         let id = finding.subject.split(' ').next().unwrap_or_default();
         match places.get(id) {

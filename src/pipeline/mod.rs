@@ -10,7 +10,7 @@ pub(crate) mod staged;
 use std::mem::take;
 use std::sync::Arc;
 
-use kube_verdict::source::{Findings, Source};
+use kube_verdict::source::{Finding, Findings, Source};
 use kube_verdict::verdict::Exceptions;
 use serde_json::json;
 
@@ -93,8 +93,7 @@ pub(crate) fn build_planned<E: From<Findings>>(
     let (values, platform) = platform(tree, planned, load, exceptions, findings)?;
     let objects = objects(&platform, written, templates)?;
     let (checked, found, mistakes) = check_beside(objects, platform.kubernetes_minor, |all| kafka::mistakes(all, tree));
-    findings.extend(extra_objects::with_places(found, &platform));
-    findings.extend(exporter::blind_alerts(&platform, templates));
+    findings.extend(about_objects(found, &platform, templates));
     let checked = checked.ok_or_else(|| take(findings))?;
     kafka::judge(mistakes, exceptions, findings)?;
     Ok((values, platform, checked))
@@ -124,9 +123,13 @@ pub(crate) fn manifests(
     findings: &mut Findings,
 ) -> Result<Checked, Findings> {
     let (checked, found) = check(objects(platform, None, templates)?, platform.kubernetes_minor);
-    findings.extend(extra_objects::with_places(found, platform));
-    findings.extend(exporter::blind_alerts(platform, templates));
+    findings.extend(about_objects(found, platform, templates));
     checked.ok_or_else(|| take(findings))
+}
+
+/// Returns all findings about the rendered objects, given those of the checks for Kubernetes.
+fn about_objects(found: Findings, platform: &Platform, templates: &Templates) -> Vec<Finding> {
+    extra_objects::with_places(found, platform).chain(exporter::blind_alerts(platform, templates)).collect()
 }
 
 /// Renders the templates, and applies patches, label, checksums, shared scripts and apply order.

@@ -3,6 +3,20 @@
 use super::{Entry, Node, Tree};
 
 impl Tree {
+    /// True if both have the same values. Unlike [`Tree::is_same_as`], it does not ask which of them are defaults.
+    pub(crate) fn is_same(&self, other: &Tree) -> bool {
+        match (&self.node, &other.node) {
+            (Node::Scalar { text: left, .. }, Node::Scalar { text: right, .. }) => left == right,
+            (Node::Null, Node::Null) => true,
+            (Node::List(_), Node::List(_)) => self.to_json() == other.to_json(),
+            (Node::Map(left), Node::Map(right)) => {
+                left.keys().eq(right.keys())
+                    && left.values().zip(right.values()).all(|(left, right)| left.value.is_same(&right.value))
+            }
+            _ => false,
+        }
+    }
+
     /// True if both have the same values, written alike and in the same order, and the same of them are defaults.
     pub(crate) fn is_same_as(&self, other: &Tree) -> bool {
         self.place.is_default() == other.place.is_default()

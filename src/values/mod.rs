@@ -34,6 +34,7 @@ pub use kube_verdict::source::nearest;
 pub use layer::{layer, onto};
 pub use origin::{text_scalar, write};
 pub use parse::{documents, parse};
+pub(crate) use path::letters;
 pub use path::{join, quoted};
 pub(crate) use read::normalize_scalars;
 pub use read::{FormatCheck, FormatError, Formats, read};

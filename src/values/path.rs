@@ -53,3 +53,8 @@ impl std::fmt::Display for Path<'_> {
         }
     }
 }
+
+/// Returns a key without case and separators, so that `anti-affinity` equals `antiAffinity`.
+pub(crate) fn letters(key: &str) -> String {
+    key.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+}

@@ -81,18 +81,13 @@ impl Tree {
         map.into_iter().flatten()
     }
 
-    /// Compares without places and quotes.
-    pub(crate) fn is_same(&self, other: &Tree) -> bool {
-        match (&self.node, &other.node) {
-            (Node::Scalar { text: left, .. }, Node::Scalar { text: right, .. }) => left == right,
-            (Node::Null, Node::Null) => true,
-            (Node::List(_), Node::List(_)) => self.to_json() == other.to_json(),
-            (Node::Map(left), Node::Map(right)) => {
-                left.keys().eq(right.keys())
-                    && left.values().zip(right.values()).all(|(left, right)| left.value.is_same(&right.value))
-            }
-            _ => false,
-        }
+    /// Returns the maps that have this tree at `path`. They have its place.
+    pub(crate) fn nested_at(self, path: &[impl AsRef<str>]) -> Tree {
+        path.iter().rev().fold(self, |value, key| {
+            let place = value.place.clone();
+            let entry = Entry { key: place.clone(), value };
+            Tree { node: Node::Map(Map::from([(key.as_ref().to_owned(), entry)])), place }
+        })
     }
 
     /// Returns the keys that lead to the subject of a finding. `None` if it is in a list, or not in this tree.

@@ -6,6 +6,7 @@ use crate::commands::Failure;
 use crate::commands::input::wrong_flag;
 use crate::model::Values;
 use crate::model::component::COMPONENTS;
+use crate::model::resolved::of_kafka;
 
 /// Returns the keys for a property of this name, in each component that has it: `kafka.config.num.partitions`.
 pub fn keys(name: &str) -> Vec<(String, String)> {
@@ -17,8 +18,7 @@ pub fn keys(name: &str) -> Vec<(String, String)> {
 }
 
 fn default_version() -> Version {
-    let (major, minor) = Values::default().platform.version.minor();
-    Version::of_platform(major, minor)
+    of_kafka(&Values::default().platform.version)
 }
 
 /// Returns the page about a property in `config`, for the default version of the platform. `None` for other keys, and

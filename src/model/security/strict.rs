@@ -35,10 +35,7 @@ pub(crate) fn fill(tree: &mut Tree) {
 }
 
 fn text(tree: &Tree, path: &[&str]) -> String {
-    match tree.get(path).map(|one| &one.node) {
-        Some(Node::Scalar { text, .. }) => text.clone(),
-        _ => String::new(),
-    }
+    tree.text_at(path).unwrap_or_default().to_owned()
 }
 
 fn has(tree: &Tree, path: &[&str]) -> bool {

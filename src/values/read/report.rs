@@ -4,7 +4,7 @@ use kube_verdict::source::{Finding, Place, excerpt};
 
 use super::item::{Item, Role};
 use super::stop::Stop;
-use crate::values::path::{Path, quoted, whence};
+use crate::values::path::{Path, letters, quoted, whence};
 use crate::values::{Node, nearest};
 
 /// The maximum number of names that a fix lists.
@@ -200,11 +200,7 @@ fn write_one_of(paths: &[String]) -> Option<String> {
 
 /// True if two names differ only in case and separators.
 fn is_same(one: &str, other: &str) -> bool {
-    letters(one).eq(letters(other))
-}
-
-fn letters(word: &str) -> impl Iterator<Item = char> {
-    word.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase)
+    letters(one) == letters(other)
 }
 
 /// `` `a`, `b` and `c` ``
