@@ -3,7 +3,10 @@
 use serde_json::{Value, json};
 
 use super::lab::{Lab, platform_objects};
-use crate::support::memory::World;
+use crate::support::binary::project;
+use crate::support::memory::{End, Event, Manager, Repeated, World};
+use crate::support::platform::merged;
+use crate::support::{recorded, sweep};
 
 const PROXY: &str = "deployment.apps/orders-rest-proxy";
 
@@ -70,14 +73,74 @@ fn a_reinstall_that_leaves_pvcs_without_a_node_is_a_risk() {
     lab.ends(&mut drained, "-f three.yaml", 1, &["risk[orphaned-pvc]"]);
 }
 
-#[test]
-fn an_extra_object_goes_with_its_entry_whoever_has_applied_it() {
+fn with_extra_object() -> Value {
     let object =
         json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "mine" }, "data": { "a": "b" } });
-    let lab = Lab::new(&[("with", json!({ "extraObjects": [object] })), ("without", json!({}))]);
-    for mut world in [lab.installed("with"), lab.running("with", crate::support::memory::Manager::ClientSide)] {
+    json!({ "extraObjects": [object] })
+}
+
+#[test]
+fn an_extra_object_goes_with_its_entry_whoever_has_applied_it() {
+    let lab = Lab::new(&[("with", with_extra_object()), ("without", json!({}))]);
+    for mut world in [lab.installed("with"), lab.running("with", Manager::ClientSide)] {
         assert!(world.get("configmap/mine").is_some());
         lab.ends(&mut world, "-f without.yaml", 0, &["prune: configmap/mine", "complete"]);
         assert_eq!(world.get("configmap/mine"), None);
+    }
+}
+
+#[test]
+fn the_removal_of_an_extra_object_survives_a_kill_a_second_run_and_a_rollback() {
+    let lab = Lab::new(&[("with", with_extra_object()), ("without", json!({}))]);
+    let start = lab.installed("with");
+    let line = "-f without.yaml";
+    let command = lab.command(&format!("{line} --yes"));
+    let mut world = start.clone();
+    let calm = world.run_with(&*command, End::Never);
+
+    for writes in 1..calm.writes {
+        let mut killed = start.clone();
+        assert_eq!(lab.run(&mut killed, line, End::AfterWrites(writes)).code, None);
+        let said = lab.ends(&mut killed, line, 0, &[]).said;
+        lab.assert_complete(&killed, "without", &said);
+        assert_eq!(killed.get("configmap/mine"), None, "{said}");
+    }
+
+    for moment in (1..calm.moments.len()).step_by(sweep::pick(23, 11, 1)) {
+        let mut shared = start.clone();
+        let first = shared.run_disturbed(&command, moment, Event::SecondRun(Repeated::new(command.clone()))).said;
+        let said = first + &lab.ends(&mut shared, line, 0, &[]).said;
+        lab.assert_complete(&shared, "without", &said);
+        assert_eq!(shared.get("configmap/mine"), None, "{said}");
+    }
+
+    let said = lab.ends(&mut world, "rollback", 0, &["rolling back to revision 1"]).said;
+    lab.assert_complete(&world, "with", &said);
+    assert_eq!(world.get("configmap/mine").unwrap()["data"]["a"], "b");
+}
+
+#[test]
+fn a_platform_of_the_last_release_gets_and_loses_an_extra_object_without_a_restart() {
+    let released = |name: &str| std::fs::read_to_string(project("tests/releases/5ec1098d/values").join(name)).unwrap();
+    let values: Value = serde_yaml::from_str(&released("zookeeper.yaml")).unwrap();
+    let lab = Lab::new(&[]);
+    lab.folder.write("order.avsc", released("order.avsc"));
+    lab.folder.write("without.yaml", values.to_string());
+    lab.folder.write("with.yaml", merged(&values, &with_extra_object()).to_string());
+
+    let mut world = World::default();
+    world.apply_all(&recorded::objects("5ec1098d", "zookeeper"), Manager::ClientSide);
+    world.settle();
+
+    let pod_uids = |world: &World| {
+        let pods = ["kafka", "zookeeper"].iter().flat_map(|set| (0..3).map(move |id| format!("pod/legacy-{set}-{id}")));
+        Vec::from_iter(pods.map(|pod| world.get(&pod).expect(&pod)["metadata"]["uid"].as_str().unwrap().to_owned()))
+    };
+    let before = pod_uids(&world);
+
+    for (name, has_object) in [("with", true), ("without", false)] {
+        let said = lab.ends(&mut world, &format!("-f {name}.yaml"), 0, &["complete"]).said;
+        assert_eq!(world.get("configmap/mine").is_some(), has_object, "{said}");
+        assert_eq!(pod_uids(&world), before, "{said}");
     }
 }
