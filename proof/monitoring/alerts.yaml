@@ -49,8 +49,16 @@ KafkaMetadataErrors:
   silent: { 'kafka_controller_kafkacontroller_metadataerrorcount{pod="orders-kraft-0"}': "0x20" }
 KafkaControllerBehind:
   after: 15
-  fires: { 'kafka_controller_kafkacontroller_lastappliedrecordlagms{pod="orders-kraft-0"}': 60000x20 }
-  silent: { 'kafka_controller_kafkacontroller_lastappliedrecordlagms{pod="orders-kraft-0"}': 500x20 }
+  fires:
+    'kafka_controller_kafkacontroller_lastappliedrecordlagms{pod="orders-kraft-0"}': 60000x20
+    'kafka_controller_kafkacontroller_lastappliedrecordoffset{pod="orders-kraft-0"}': 70x20
+    'kafka_controller_kafkacontroller_lastappliedrecordoffset{pod="orders-kraft-1"}': 70+120x20
+  # A quorum that writes no records while it is idle.
+  silent:
+    'kafka_controller_kafkacontroller_lastappliedrecordlagms{pod="orders-kraft-0"}': 500x20
+    'kafka_controller_kafkacontroller_lastappliedrecordlagms{pod="orders-kraft-1"}': 60000x20
+    'kafka_controller_kafkacontroller_lastappliedrecordoffset{pod="orders-kraft-0"}': 70x20
+    'kafka_controller_kafkacontroller_lastappliedrecordoffset{pod="orders-kraft-1"}': 70x20
 KafkaRequestHandlersBusy:
   after: 20
   fires: { 'kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent_oneminuterate{pod="orders-kafka-0"}': 0.1x30 }
@@ -79,6 +87,7 @@ KafkaClientErrors:
   silent:
     'kafka_network_requestmetrics_errorspersec{pod="orders-kafka-0",request="Heartbeat",error="REBALANCE_IN_PROGRESS"}': 0+5x40
     'kafka_network_requestmetrics_errorspersec{pod="orders-kafka-0",request="ApiVersions",error="UNSUPPORTED_VERSION"}': 0+5x40
+    'kafka_network_requestmetrics_errorspersec{pod="orders-kafka-0",request="ConsumerGroupDescribe",error="UNSUPPORTED_VERSION"}': 0+5x40
     'kafka_network_requestmetrics_errorspersec{pod="orders-kafka-0",request="Produce",error="NOT_LEADER_OR_FOLLOWER"}': 0+5x15 75x25
 KafkaLoginsFail:
   after: 25

@@ -60,23 +60,31 @@ pub(super) fn follow(
     goal: &Goal,
     when_locked: &dyn Fn() -> Result<()>,
 ) -> Result<()> {
-    with_run(context, platform, goal, |run| run.session.locked(|| when_locked().and_then(|()| run.reach())))
+    // The runner has looked without the lock before.
+    let is_first = !context.options.is_runner;
+    with_run(context, platform, goal, is_first, |run| run.session.locked(|| when_locked().and_then(|()| run.reach())))
 }
 
 /// Looks without the lock. Returns true if the goal is left to the GitOps tool, and fails if the tool must not apply it.
 pub(super) fn is_left_to_tool(context: Context, platform: &str, goal: &Goal) -> Result<bool> {
-    with_run(context, platform, goal, |run| {
+    with_run(context, platform, goal, true, |run| {
         let (course, _) = run.choose()?;
         let is_left = matches!(course.way, Way::LeftToTool);
         if is_left { run.present(&course).map(|_| true) } else { Ok(false) }
     })
 }
 
-fn with_run<T>(context: Context, platform: &str, goal: &Goal, work: impl FnOnce(&mut Run) -> Result<T>) -> Result<T> {
-    let session = &Session::connect(context, platform, goal.objects())?;
+fn with_run<T>(
+    context: Context,
+    platform: &str,
+    goal: &Goal,
+    is_first: bool,
+    work: impl FnOnce(&mut Run) -> Result<T>,
+) -> Result<T> {
+    let session = &Session::connect(context, platform, goal.objects(), is_first)?;
     let approval = RefCell::new(Approval::new(session.options, &session.console));
     let mut run = Run { session, goal, approval, store: Store::new(session) };
-    if let Goal::Values(new) | Goal::Commit(new, _) = goal {
+    if let (Goal::Values(new) | Goal::Commit(new, _), true) = (goal, is_first) {
         warn_of_server_version(session, new);
     }
     // Not even the lock may go to the wrong cluster.

@@ -61,17 +61,19 @@ struct Aftermath {
 }
 
 impl<'a> Session<'a> {
-    /// Finds the namespace of `objects`, and says where the run goes. It changes nothing.
-    pub fn connect(context: Context<'a>, platform: &str, objects: &[Object]) -> Result<Session<'a>> {
+    /// Finds the namespace of `objects`. The first session of a run says where that goes. It changes nothing.
+    pub fn connect(context: Context<'a>, platform: &str, objects: &[Object], is_first: bool) -> Result<Session<'a>> {
         let Context { options, rendering, kubectl, host } = context;
         let console = Console::new(options, host);
         let server = kubectl.server()?;
         let namespace = namespace(context, objects)?;
         let context_name = server.context.as_deref().unwrap_or("of this pod");
-        console.say(format!(
-            "platform {platform} in namespace {namespace}, context {context_name} (Kubernetes {})",
-            server.version
-        ));
+        if is_first {
+            let version = &server.version;
+            console.say(format!(
+                "platform {platform} in namespace {namespace}, context {context_name} (Kubernetes {version})"
+            ));
+        }
         let minor = Minor::all().rfind(|minor| minor.number() <= server.minor.unwrap_or(u32::MAX));
         let lease = (!options.is_dry_run).then(|| Lease::new(kubectl, host, &namespace, platform));
         let parts = Parts::new(kubectl, &namespace, platform);

@@ -29,12 +29,21 @@ pub(crate) struct Objection {
     pub text: String,
     /// What the user can do about it. It may be empty.
     pub advice: String,
+    /// What stands beside its key on a runner's last line.
+    label: Option<String>,
 }
 
 impl Objection {
     pub fn new(risk: RiskName, text: impl Into<String>) -> Objection {
         let text: String = text.into();
-        Objection { risk, subject: Subject::new(&text), released_sentence: None, text, advice: String::new() }
+        Objection {
+            risk,
+            subject: Subject::new(&text),
+            released_sentence: None,
+            text,
+            advice: String::new(),
+            label: None,
+        }
     }
 
     /// Returns the objection to a risk of `object`, which is `KIND/NAME`.
@@ -46,6 +55,7 @@ impl Objection {
             released_sentence: None,
             text: format!("{object}: {sentence}"),
             advice: String::new(),
+            label: None,
         }
     }
 
@@ -60,6 +70,11 @@ impl Objection {
 
     pub fn with_advice(self, advice: impl Into<String>) -> Objection {
         Objection { advice: advice.into(), ..self }
+    }
+
+    /// `label` has to be a plain scalar of YAML.
+    pub fn with_label(self, label: String) -> Objection {
+        Objection { label: Some(label), ..self }
     }
 
     /// Returns what two objections have in common if they are the same.
@@ -102,6 +117,11 @@ impl Acceptances {
         }
     }
 
+    /// Lets the keys with this name count although the platform carries them, because their change is unfinished.
+    pub fn renew(&mut self, risk: &RiskName) {
+        self.spent.retain(|key| !is_key_for(key, risk));
+    }
+
     pub fn covers(&self, objection: &Objection) -> bool {
         let released = objection.released_sentence.as_ref().map(|text| Objection::new(objection.risk.clone(), text));
         released.iter().chain([objection]).any(|one| self.written.contains(&self.key(one)))
@@ -122,7 +142,7 @@ impl Acceptances {
 
     /// True if this change adds a key with that name. It says nothing about what the key accepts.
     pub fn has_key_for(&self, risk: &RiskName) -> bool {
-        self.added().any(|key| key.rsplit_once('-').is_some_and(|(name, _)| risk == name))
+        self.added().any(|key| is_key_for(key, risk))
     }
 
     /// Iterates over the keys that this change adds.
@@ -145,7 +165,8 @@ impl Acceptances {
 
     /// Like [`Acceptances::lines`], on one line.
     pub fn line<'o>(&self, open: impl IntoIterator<Item = &'o Objection>) -> String {
-        let keys: BTreeSet<String> = open.into_iter().map(|one| format!("{}: reviewed", self.key(one))).collect();
+        let entry = |one: &Objection| format!("{}: {}", self.key(one), one.label.as_deref().unwrap_or("reviewed"));
+        let keys: BTreeSet<String> = open.into_iter().map(entry).collect();
         format!("{SECTION}: {{ {} }}", Vec::from_iter(keys).join(", "))
     }
 
@@ -163,6 +184,10 @@ impl Acceptances {
             false => objection.subject.to_string(),
         }
     }
+}
+
+pub(crate) fn is_key_for(key: &str, risk: &RiskName) -> bool {
+    key.rsplit_once('-').is_some_and(|(name, _)| risk == name)
 }
 
 fn shortened(text: &str) -> String {

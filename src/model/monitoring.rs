@@ -13,7 +13,7 @@ use super::part::format::Seconds;
 use super::resolved::{
     Context, Instance, METRICS, STATEFUL_SET, TemplateObject, check_keys, check_labels, platform_labels,
 };
-use crate::monitoring::errors::{ErrorCode, UNJUDGED_REQUESTS};
+use crate::monitoring::errors::{ErrorCode, FALLBACK, UNJUDGED_REQUESTS};
 use crate::monitoring::{Alert, Part, Scope, alerts, dashboards, levels, rules, threshold, word};
 
 /// How Confluent's dashboards call the components, in the label `job`.
@@ -153,6 +153,7 @@ fn scope(context: &Context, instances: &[Instance]) -> Scope {
             "CLIENT_ERRORS".to_owned(),
             Some(format!("error!~\"{}\",request!~\"{UNJUDGED_REQUESTS}\"", ErrorCode::normal_pattern())),
         ),
+        ("FALLBACK".to_owned(), Some(format!("request=\"{}\",error=\"{}\"", FALLBACK[0], FALLBACK[1]))),
         ("BEHIND".to_owned(), Some(behind.to_string())),
     ]);
     let part = |instance: &&Instance| Part {

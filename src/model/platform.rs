@@ -20,7 +20,7 @@ use super::task::{Planned, Task};
 use super::values::Values;
 use super::{exposure, external, mirror, monitoring, surroundings, unused, wiring, without_repeats};
 use crate::parallel;
-use crate::values::Tree;
+use crate::values::{Node, Tree};
 
 /// A resolved platform. From here on, the values cannot cause errors.
 #[derive(Clone, Debug, Serialize)]
@@ -224,8 +224,33 @@ fn metadata(values: &Values) -> Metadata {
     values.platform.metadata.unwrap_or(if version.has_log4j2() { Metadata::Kraft } else { Metadata::Zookeeper })
 }
 
+/// Warns of each `attributesClass` below `tree`, which is at `path`.
+fn warn_of_attributes_classes<'t>(context: &Context, tree: &'t Tree, path: &mut Vec<&'t str>, findings: &mut Findings) {
+    let Node::Map(map) = &tree.node else { return };
+    for (key, entry) in map {
+        path.push(key);
+        if key == "attributesClass" && path.contains(&"storage") && entry.value.node != Node::Null {
+            let sentence = format!(
+                "before Kubernetes 1.{ATTRIBUTES_CLASSES}, the API server drops this field from PVCs by default"
+            );
+            let fix = "upgrade Kubernetes and set `kubernetes.version`, or remove the key";
+            context.warning(findings, "attributes-class", path, sentence, fix);
+        }
+        warn_of_attributes_classes(context, &entry.value, path, findings);
+        path.pop();
+    }
+}
+
+/// The first minor version of Kubernetes with VolumeAttributesClasses.
+const ATTRIBUTES_CLASSES: u32 = 34;
+
 fn check_versions(context: &Context, findings: &mut Findings) {
     let values = context.values;
+    if values.kubernetes.version.minor().number() < ATTRIBUTES_CLASSES {
+        for (key, section) in COMPONENTS.iter().filter_map(|one| Some((one.key, context.tree.get(&[one.key])?))) {
+            warn_of_attributes_classes(context, section, &mut vec![key], findings);
+        }
+    }
     if let Some(sentence) = newer_kubernetes(&values.kubernetes.version.0) {
         let fix = "upgrade cpgen if patches or templates use fields that are new in this version";
         context.warning(findings, NEWER_KUBERNETES, &["kubernetes", "version"], sentence, fix);

@@ -8,6 +8,7 @@
 #   REPLICAS, QUEUE              numbers from the values
 #   BEHIND                       the threshold of the alert KafkaConsumersBehind
 #   CLIENT_ERRORS                selects the errors that errors.tsv does not call normal
+#   FALLBACK                     selects the error with which a broker asks for an older request
 #   THRESHOLD                    `threshold`, which `monitoring.alerts.thresholds` overrides
 # docs/alerts.md says for each alert what to do.
 
@@ -72,7 +73,11 @@
   severity: warning
   for: 10m
   threshold: 30000
-  expr: kafka_controller_kafkacontroller_lastappliedrecordlagms{${KRAFT}} > ${THRESHOLD}
+  # Without the records of an idle quorum, the last one of each controller gets old.
+  expr: >-
+    kafka_controller_kafkacontroller_lastappliedrecordlagms{${KRAFT}} > ${THRESHOLD}
+    unless kafka_controller_kafkacontroller_lastappliedrecordoffset{${KRAFT}}
+    >= on () group_left max(kafka_controller_kafkacontroller_lastappliedrecordoffset{${KRAFT}})
   summary: Controller {{ $labels.pod }} is {{ $value }} ms behind the active one.
 
 - alert: KafkaRequestHandlersBusy
@@ -112,7 +117,8 @@
   threshold: 0
   # A long roll causes errors for just as long.
   expr: >-
-    sum by (request, error) (rate(kafka_network_requestmetrics_errorspersec{${KAFKA},${CLIENT_ERRORS}}[5m])) > ${THRESHOLD}
+    sum by (request, error) (rate(kafka_network_requestmetrics_errorspersec{${KAFKA},${CLIENT_ERRORS}}[5m])
+    unless kafka_network_requestmetrics_errorspersec{${KAFKA},${FALLBACK}}) > ${THRESHOLD}
     unless on () sum(max_over_time(kafka_server_replicamanager_underreplicatedpartitions{${KAFKA}}[5m])) > 0
     unless on () sum(max_over_time(kafka_server_replicamanager_reassigningpartitions{${KAFKA}}[5m])) > 0
   summary: Brokers keep answering {{ $labels.request }} requests with {{ $labels.error }}.

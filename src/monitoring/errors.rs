@@ -7,6 +7,9 @@ pub const UNJUDGED_REQUESTS: &str = "AlterIsr|AlterPartition|AllocateProducerIds
     BrokerHeartbeat|BrokerRegistration|ControlledShutdown|ControllerRegistration|DescribeQuorum|EndQuorumEpoch|FetchSnapshot|\
     LeaderAndIsr|StopReplica|UpdateMetadata|UpdateRaftVoter|Vote|WriteTxnMarkers";
 
+/// A request, and the error that tells an admin client to use an older one. Each watcher of consumer groups causes it.
+pub const FALLBACK: [&str; 2] = ["ConsumerGroupDescribe", "UNSUPPORTED_VERSION"];
+
 /// When an error is worth a warning.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ErrorClass {

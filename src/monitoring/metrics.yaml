@@ -123,6 +123,9 @@
     kafka_controller_kafkacontroller_globalpartitioncount:
       bean: kafka.controller:type=KafkaController,name=GlobalPartitionCount
       means: Partitions of the cluster
+    kafka_controller_kafkacontroller_lastappliedrecordoffset:
+      bean: kafka.controller:type=KafkaController,name=LastAppliedRecordOffset
+      means: The offset of the last record of the metadata that a controller has applied
     kafka_controller_kafkacontroller_lastappliedrecordlagms:
       bean: kafka.controller:type=KafkaController,name=LastAppliedRecordLagMs
       means: How far a controller is behind the active one

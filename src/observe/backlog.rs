@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use kube_verdict::source::counted;
 use serde_json::Value;
 
 use super::health::kafka::LOG_SIZE;
@@ -17,20 +18,35 @@ pub struct Backlog {
     all_partitions: usize,
 }
 
+/// Like [`bytes`], with a unit also for a few bytes.
+pub fn amount(count: u64) -> String {
+    if count < 1 << 10 { counted(count, "byte") } else { bytes(count) }
+}
+
+fn key(log: &Sample) -> (&str, &str) {
+    (log.label("topic"), log.label("partition"))
+}
+
+fn is_replicated(log: &&Sample) -> bool {
+    log.label("topic") != "__cluster_metadata"
+}
+
+/// Returns the bytes of the largest replica of each partition, by its topic and its number.
+pub fn largest_replicas(observation: &Observation) -> HashMap<(&str, &str), f64> {
+    let mut largest: HashMap<(&str, &str), f64> = HashMap::new();
+    let readings = observation.readings.values().filter_map(|reading| reading.known());
+    for log in readings.flat_map(|reading| reading.samples(LOG_SIZE)).filter(is_replicated) {
+        let size = largest.entry(key(log)).or_default();
+        *size = size.max(log.value);
+    }
+    largest
+}
+
 impl Backlog {
     /// Compares each partition of a broker with its largest replica.
     pub fn of(observation: &Observation, broker: &Value) -> Option<Backlog> {
-        fn key(log: &Sample) -> (&str, &str) {
-            (log.label("topic"), log.label("partition"))
-        }
-        let is_replicated = |log: &&Sample| log.label("topic") != "__cluster_metadata";
         let own = Vec::from_iter(observation.reading(broker)?.samples(LOG_SIZE).iter().filter(is_replicated));
-        let mut largest: HashMap<(&str, &str), f64> = HashMap::new();
-        let readings = observation.readings.values().filter_map(|reading| reading.known());
-        for log in readings.flat_map(|reading| reading.samples(LOG_SIZE)).filter(is_replicated) {
-            let size = largest.entry(key(log)).or_default();
-            *size = size.max(log.value);
-        }
+        let largest = largest_replicas(observation);
         let bytes = own.iter().filter_map(|log| Some(largest.get(&key(log))? - log.value)).sum::<f64>() as u64;
         Some(Backlog { bytes, partitions: own.len(), all_partitions: largest.len() })
     }
@@ -45,7 +61,7 @@ impl Backlog {
 
     /// Returns a clause with the bytes that are left, and with an estimate if the gain is known.
     pub fn describe(&self, name: &str, gain: Option<f64>) -> String {
-        let left = bytes(self.bytes);
+        let left = amount(self.bytes);
         match gain {
             Some(gain @ 1.0..) => {
                 format!(

@@ -333,6 +333,13 @@ impl<'v> Pvc<'v> {
         text(self.0, "/status/capacity/storage")
     }
 
+    /// True if it has never had a volume, and asks for no existing data.
+    pub fn is_blank(self) -> bool {
+        let names_data =
+            ["volumeName", "dataSource", "dataSourceRef"].iter().any(|field| !self.0["spec"][field].is_null());
+        text(self.0, "/status/phase") == "Pending" && !names_data
+    }
+
     /// True if its PersistentVolume is gone.
     pub fn is_lost(self) -> bool {
         text(self.0, "/status/phase") == "Lost"

@@ -48,7 +48,7 @@ use metrics::Metrics;
 use read::surroundings::Surroundings;
 pub(crate) use read::surroundings::{LIMIT_RANGE, QUOTA};
 use read::tools::Assignment;
-pub(crate) use read::tools::{displaced_leaders, elect_leaders, used_bytes};
+pub(crate) use read::tools::{DiskUsage, disk_usage, displaced_leaders, elect_leaders, has_dynamic_quorum};
 pub(crate) use read::watcher::topic_configs;
 pub(crate) use read::{
     BrokerProtocol, Depth, MetadataLevel, Scope, Sight, broker_protocols, drift, metadata_level, pods, read, read_all,

@@ -150,6 +150,14 @@ pub fn uses_zookeeper(pod: &Value) -> bool {
     env(pod, "CPGEN_WAIT_ZOOKEEPER").is_some()
 }
 
+/// The label that Kubernetes copies from a node to its pods, from 1.35 on.
+pub const ZONE: &str = "topology.kubernetes.io/zone";
+
+/// True for a broker that takes its rack from the zone of its pod.
+pub fn reads_zone(pod: &Value) -> bool {
+    items(main(pod), "env").any(|entry| entry["name"] == "CPGEN_ZONE")
+}
+
 pub fn ordinal(pod: &Value) -> Option<u64> {
     name(pod).rsplit('-').next()?.parse().ok()
 }

@@ -82,7 +82,16 @@ impl<'a> Transition<'a> {
     /// Returns the edge that leads to `folder`, with all its risks. It fails if the API server would refuse it.
     pub fn unjudged(&self, folder: &str, waits_for_all: bool) -> Result<Edge, Findings> {
         let actions = actions::derive(self, folder, waits_for_all)?;
-        Ok(Edge { restarts: self.restarts(), ..self.listed(folder, actions, &|_| false) })
+        let mut edge = Edge { restarts: self.restarts(), ..self.listed(folder, actions, &|_| false) };
+
+        let replacing = edge.disk_changes().filter(|change| change.class.is_some() || change.size.is_some());
+        let mut stops = Vec::from_iter(replacing.map(|change| Restart {
+            workload: change.stateful_set.clone(),
+            course: format!("up to {}, one at a time, each with a new PVC", counted(change.pods.len(), "pod")),
+        }));
+        stops.dedup_by(|one, other| one.workload == other.workload);
+        edge.restarts.extend(stops);
+        Ok(edge)
     }
 
     /// Returns the pods that restart or stop, also in the StatefulSets that have to be created again.

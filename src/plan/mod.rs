@@ -40,7 +40,7 @@ pub(crate) use edit::overlay;
 pub(crate) use failover::{Failover, failover};
 pub(crate) use kind::released::{controllers, kraft};
 pub(crate) use kind::scaling::rebalance;
-pub(crate) use kind::storage::refill;
+pub(crate) use kind::storage::{REPLACING_STAGE, refill};
 pub(crate) use kind::upgrade::{LAST_FORMAT, MESSAGE_FORMAT, PROTOCOL};
 pub(crate) use observed::with_sizes_of;
 pub(crate) use page::{PAGE, summary, visible_lines};

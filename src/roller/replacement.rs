@@ -10,7 +10,12 @@
 
 use super::erasure::{Erasure, may_erase};
 use super::platform::{Node, Partitions, Platform, Quorum, Vote};
+use super::refusal::Refusal;
 use super::verdict::{Verdict, Waivers, may_stop};
+
+/// No acceptance waives a check of a replacement. Only the loss of the PVCs is no hazard, because it is the purpose.
+pub(crate) const WAIVERS: Waivers<'static> =
+    Waivers { hazard: &|hazard| !hazard.danger.is_at_start(), ..Waivers::NONE };
 
 /// The replacement of the disks of one node.
 #[derive(Clone, Debug)]
@@ -34,27 +39,36 @@ impl Replacement {
         Replacement { name: name.to_owned(), is_damaged: false, commit_mark: None }
     }
 
-    /// Returns why the node must not stop for it.
-    pub fn obstacle_before_stop(&self, platform: &Platform) -> Option<String> {
-        let Some(index) = platform.find(&self.name) else { return Some(format!("{} is gone", self.name)) };
-        // Losing the PVCs is the purpose.
-        let waivers = Waivers { hazard: &|hazard| !hazard.danger.is_at_start(), ..Waivers::NONE };
-        self.obstacle(index, &after_handover(index, platform)).or_else(|| match may_stop(&[index], platform, waivers) {
-            Verdict::Yes => None,
-            Verdict::Wait(reason) | Verdict::Unknown(reason) => Some(reason),
-            Verdict::Risk(hazards) => Some(hazards[0].text.clone()),
-        })
+    pub(super) fn is_damaged(&self) -> bool {
+        self.is_damaged
     }
 
-    /// Returns why the disks must stay, for now. All of `platform` has been read after the server has ended.
-    pub fn obstacle_after_stop(&mut self, platform: &Platform) -> Option<String> {
-        let Some(index) = platform.find(&self.name) else { return Some(format!("{} is gone", self.name)) };
-        self.obstacle(index, platform).or_else(|| {
-            let voters = self.needed_voters(index, platform);
-            self.commit_mark = self.commit_mark.or_else(|| voters.iter().find(|voter| voter.is_leader)?.log_end);
-            let lagging = voters.iter().find(|voter| !self.commit_mark.is_some_and(|mark| has_reached(voter, mark)))?;
-            Some(format!("{} is not seen to have all that the quorum had committed at the stop", lagging.name))
-        })
+    /// Fails if the node must not stop for it.
+    pub fn check_before_stop(&self, platform: &Platform) -> Result<(), Refusal> {
+        let index = self.index(platform)?;
+        self.check_copies(index, &after_handover(index, platform))?;
+
+        match may_stop(&[index], platform, WAIVERS) {
+            Verdict::Yes => Ok(()),
+            Verdict::Wait(reason) | Verdict::Unknown(reason) => Err(Refusal::NotYet(reason)),
+            Verdict::Risk(hazards) => Err(Refusal::NoStart(hazards[0].text.clone())),
+        }
+    }
+
+    /// Fails if the disks must stay. All of `platform` has been read after the server has ended.
+    pub fn check_after_stop(&mut self, platform: &Platform) -> Result<(), Refusal> {
+        let index = self.index(platform)?;
+        self.check_copies(index, platform)?;
+
+        let voters = self.needed_voters(index, platform);
+        self.commit_mark = self.commit_mark.or_else(|| voters.iter().find(|voter| voter.is_leader)?.log_end);
+        match voters.iter().find(|voter| !self.commit_mark.is_some_and(|mark| has_reached(voter, mark))) {
+            Some(lagging) => Err(Refusal::NotYet(format!(
+                "{} is not seen to have all that the quorum had committed at the stop",
+                lagging.name
+            ))),
+            None => Ok(()),
+        }
     }
 
     /// Returns what a node still lacks with its new disks.
@@ -77,36 +91,56 @@ impl Replacement {
         }
     }
 
-    fn obstacle(&self, index: usize, platform: &Platform) -> Option<String> {
-        if let Some(quorum) = platform.nodes[index].quorum.filter(|quorum| platform.members(*quorum).count() < 3) {
-            return Some(format!(
-                "{} has no majority without this voter; grow it to three voters first",
-                quorum.title()
-            ));
-        }
+    fn index(&self, platform: &Platform) -> Result<usize, Refusal> {
+        platform.find(&self.name).ok_or_else(|| Refusal::NotYet(format!("{} is gone", self.name)))
+    }
+
+    /// Fails unless the other nodes hold all that this one has.
+    fn check_copies(&self, index: usize, platform: &Platform) -> Result<(), Refusal> {
+        self.check_spares(index, platform)?;
+
         match may_erase(index, &|_| true, platform) {
             Erasure::Safe => {}
-            Erasure::Unproven(reason) => return Some(reason),
+            Erasure::Unproven(reason) => return Err(Refusal::NotYet(reason)),
             Erasure::Loses(names) => {
-                return Some(format!(
-                    "{} has no replica in sync elsewhere; bring its other replicas back, or raise its replication factor",
-                    names[0]
-                ));
+                let reason = format!("{} has no replica in sync elsewhere; bring its other replicas back", names[0]);
+                return Err(Refusal::NotYet(reason));
             }
         }
+
         let mut own =
             platform.listed().iter().filter(|partition| !self.is_damaged && partition.replicas.contains(&index));
         if let Some(partition) = own.find(|partition| platform.remaining(partition, &[index]) < partition.min_in_sync) {
-            return Some(format!(
+            return Err(Refusal::NotYet(format!(
                 "{} would be below min ISR during the copy; it needs one more replica in sync",
                 partition.name
-            ));
+            )));
         }
-        let absent = self
-            .needed_voters(index, platform)
-            .into_iter()
-            .find(|voter| voter.is_stopping || voter.vote() != Some(Vote::CaughtUp))?;
-        Some(format!("{} has not caught up, and an empty voter needs all others", absent.name))
+
+        let is_absent = |voter: &&Node| voter.is_stopping || voter.vote() != Some(Vote::CaughtUp);
+        match self.needed_voters(index, platform).into_iter().find(is_absent) {
+            Some(absent) => {
+                Err(Refusal::NotYet(format!("{} has not caught up, and an empty voter needs all others", absent.name)))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// Fails if the platform has too few voters or replicas, which no waiting changes.
+    fn check_spares(&self, index: usize, platform: &Platform) -> Result<(), Refusal> {
+        if let Some(quorum) = platform.nodes[index].quorum.filter(|quorum| platform.members(*quorum).count() < 3) {
+            return Err(Refusal::TooFewVoters(quorum));
+        }
+
+        for partition in platform.listed().iter().filter(|partition| partition.replicas.contains(&index)) {
+            if partition.replicas.len() == 1 {
+                return Err(Refusal::OnlyReplica(partition.name.clone()));
+            }
+            if partition.has_no_spare() && !self.is_damaged {
+                return Err(Refusal::NoSpareReplica(partition.name.clone()));
+            }
+        }
+        Ok(())
     }
 
     /// Returns the other voters, unless a majority of them is enough.

@@ -317,9 +317,27 @@ fn an_overlay_stops_only_a_change_in_stages() {
         site.world.settle();
         let before = site.specs();
         assert_eq!(site.run("plain", End::Never).code, Some(0));
-        site.stops("upgrade", &["risk[unexpected-state]: statefulset.apps/orders-kafka", "overlays"]);
+        site.stops("upgrade", &["risk[unexpected-state]: statefulset.apps/orders-kafka", "overlays", "nodeSelector"]);
         assert_eq!(site.specs(), before);
     }
+}
+
+#[test]
+fn an_overlay_that_has_moved_into_patches_is_no_unexpected_state() {
+    let mut site = Site::empty("argocd");
+    site.amend("rolled", "old", &json!({ "gitops": { "runner": { "alwaysRoll": true } } }));
+    site.syncs("rolled", &[]);
+    let overlay = json!({ "spec": { "template": { "spec": { "nodeSelector": { "zone": "a" } } } } });
+    let manifests = site.lab.manifests("rolled");
+    let brokers =
+        manifests.iter().find(|set| set["kind"] == "StatefulSet" && set["metadata"]["name"] == "orders-kafka");
+    site.apply(&[merged(brokers.unwrap(), &overlay)]);
+    site.world.settle();
+
+    let patch = json!({ "target": { "kind": "StatefulSet", "component": "kafka" }, "merge": overlay });
+    site.amend("patched", "rolled", &json!({ "patches": [patch] }));
+    let said = site.syncs("patched", &[]).said;
+    assert!(!said.contains("  stopping ") && said.matches(" in namespace ").count() == 1, "{said}");
 }
 
 #[test]

@@ -229,3 +229,16 @@ fn an_empty_old_file_warns_of_the_risks_for_a_platform_with_the_defaults() {
     }
     assert_eq!(diff("", "kafka: { replicas: 4 }", &[]).stderr, "");
 }
+
+#[test]
+fn a_review_shows_each_deletion_of_a_pvc_and_still_passes() {
+    let [old, first_class] = ["", "kafka: { storage: { disk0: { class: fast } } }"].map(|edit| values(edit) + RUNNER);
+    let run = diff(&old, &first_class, &["--fail-on", "unstaged"]);
+    let texts = ["deleted unless it has the class `fast`: disk0-orders-kafka-0", "The runner first stops"];
+    assert!(run.code == 0 && texts.iter().all(|text| run.stdout.contains(text)), "{:.5000}", run.stdout);
+
+    let with_key = format!("{first_class}\naccept: {{ replace-disk-0a1b2c3d: deletes pvc/disk0-orders-kafka-0 }}\n");
+    let run = diff(&first_class, &with_key, &["--fail-on", "change"]);
+    let is_shown = run.stdout.contains("`replace-disk-0a1b2c3d` deletes pvc/disk0-orders-kafka-0");
+    assert!(is_shown && !run.stderr.contains("accepts nothing"), "{}{}", run.stdout, run.stderr);
+}

@@ -306,6 +306,11 @@ fn settings_without_an_effect_are_named() {
             "controller-property",
         ),
         ("{ kubernetes: { version: '1.30' }, kafka: { pools: { a: { nodeIds: { first: 9 }, rack: a } } } }", "no-rack"),
+        ("kafka: { rollGate: { closeBudget: true }, config: { replica.fetch.wait.max.ms: 9000 } }", "open-budget"),
+        (
+            "{ kafka: { rollGate: { closeBudget: true } }, kraft: { config: { metadata.max.idle.interval.ms: 0 } } }",
+            "open-budget",
+        ),
     ] {
         let run = cpgen(&["render", "-f", "-"], text);
         assert!(run.code == 0 && run.messages.contains(&format!("warning[{rule}]")), "{text}: {}", run.messages);

@@ -202,3 +202,39 @@ fn the_hooks_of_brokers_that_are_behind_end_one_after_another_and_say_when() {
         assert!(seconds.abs_diff(limit) < 30 && foretold.abs_diff(limit) < 30, "{place}: {seconds}, {foretold}");
     }
 }
+
+#[test]
+fn a_hook_uses_its_grace_period_only_while_its_stop_would_break_min_isr() {
+    let lagging = |at_min_isr: u8, until: u32| {
+        let count = format!("*UnderRep*) ((SECONDS > {until})) || echo 4 ;; *AtMinIsr*) echo {at_min_isr} ;;");
+        format!("metric() {{ case $2 in {count} *=PartitionCount | *LeaderCount) echo 1 ;; esac; }}")
+    };
+    for (why, network, seconds) in [
+        ("a broker lags for five minutes", lagging(4, 300), 300..340),
+        ("it never catches up", lagging(4, 9999), 480..520),
+        ("the partitions can spare another replica", lagging(0, 9999), 180..220),
+        ("the controllers are gone", format!("{}; is_open() {{ [ $1 != c.h ]; }}", lagging(4, 9999)), 180..220),
+    ] {
+        let pod = Pod::new();
+        pod.0.write("etc/live/brokers", "a.h:1\n");
+        pod.0.write("etc/live/controllers", "c.h:1\n");
+        pod.0.write("etc/live/longest-hold", "480\n");
+        with_network(&pod, &network);
+        let env = [("CPGEN_READY_PORT", "1"), ("CPGEN_HOLD_SECONDS", "180"), ("STEP", "30")];
+        let waited = waited(&pod, "kafka/stop.sh", &env);
+        assert!(seconds.contains(&waited), "{why}: {waited}");
+    }
+}
+
+#[test]
+fn the_only_broker_that_is_behind_waits_for_no_port_that_it_cannot_reach() {
+    for (state, seconds) in [("3", 0..30), ("fails", 180..220)] {
+        let pod = Pod::new();
+        pod.0.write("etc/live/brokers", "a.h:1\n");
+        pod.0.write("tmp/closing", format!("{} alone why\n", u32::MAX));
+        let metric = format!("metric() {{ [[ $1$2 != a.h*BrokerState ]] || echo {state}; }}");
+        with_network(&pod, &format!("is_open() {{ [ $1 != a.h ]; }}; {metric}"));
+        let env = [("CPGEN_READY_PORT", "1"), ("CPGEN_HOLD_SECONDS", "180"), ("STEP", "30")];
+        assert!(seconds.contains(&waited(&pod, "kafka/stop.sh", &env)), "{state}");
+    }
+}

@@ -72,6 +72,18 @@ fn an_error_of_each_election_counts_only_if_it_lasts_on_a_steady_platform() {
 }
 
 #[test]
+fn a_healthy_platform_shows_no_errors() {
+    let site = kafka();
+    site.window(BROKER, "Errors,request=ConsumerGroupDescribe,error=UNSUPPORTED_VERSION", LASTING);
+    site.window(BROKER, "Errors,request=JoinGroup,error=NOT_COORDINATOR", ONCE);
+    let screen = site.screen(0);
+    assert!(screen.contains("0 errors; 1 request to retry") && !screen.contains("warning"), "{screen}");
+
+    site.window(BROKER, "Errors,request=ConsumerGroupHeartbeat,error=UNSUPPORTED_VERSION", LASTING);
+    warns(&site, &["ConsumerGroupHeartbeat fails with UNSUPPORTED_VERSION, 500 times"]);
+}
+
+#[test]
 fn a_refusal_names_the_key_of_its_team() {
     let site = shop();
     site.window(BROKER, "Errors,request=Produce,error=MESSAGE_TOO_LARGE", ONCE);
@@ -118,7 +130,7 @@ fn a_failed_login_shows_only_a_declared_name() {
         );
     };
     fails("SocketServer nodeId=1", "hunter2");
-    assert!(!warns(&site, &["listener internal", "names no declared user", "192.0.2.9"]).contains("hunter2"));
+    assert!(!warns(&site, &["listener internal", "does not say who it is", "192.0.2.9"]).contains("hunter2"));
     fails("SocketServer nodeId=1", "shop");
     warns(&site, &["That is shop in Secret shop-login (key word)"]);
     fails("ReplicaFetcher replicaId=1", "shop");

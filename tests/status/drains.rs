@@ -97,3 +97,17 @@ fn a_sync_without_a_hook_in_its_last_wave_waits_only_for_the_runner() {
         assert_eq!(!warning(&site, "sync-waits").is_empty(), waits, "{runner_state}");
     }
 }
+
+#[test]
+fn a_pod_that_cpgen_rolls_is_no_drain() {
+    let mut site = with(close_budget);
+    let stopped =
+        json!({ "uid": "earlier", "revision": "a", "isChanged": true, "fitness": "working", "missingIsrs": 0 });
+    let note = json!({ "format": 1, "pods": { "orders-kafka-0": stopped } }).to_string();
+    site.object("orders-kafka")["metadata"]["annotations"]["cpgen.dev/stopped-pods"] = note.into();
+    let metadata = json!({ "name": "orders-apply", "namespace": "streaming" });
+    site.kept.push(json!({ "kind": "Lease", "metadata": metadata, "spec": { "holderIdentity": "ann on laptop" } }));
+
+    assert_eq!(warning(&site, "drain-waits"), "");
+    assert!(problem(&site, "not-ready").contains("A run of cpgen rolls it"));
+}

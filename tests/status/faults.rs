@@ -119,6 +119,17 @@ const COMEBACK: &[Fault] = &[
         let rule = json!({ "topologyKey": "topology.kubernetes.io/zone", "whenUnsatisfiable": "DoNotSchedule" });
         site.object(BROKER)["spec"]["topologySpreadConstraints"] = json!([rule]);
     }),
+    ("warning:shared-rack", |site| {
+        for (ordinal, zone) in ["a", "a", "b"].into_iter().enumerate() {
+            let pod = format!("orders-kafka-{ordinal}");
+            site.object(&pod)["metadata"]["labels"]["topology.kubernetes.io/zone"] = json!(zone);
+            site.replicas(&pod, "PartitionCount", if zone == "a" { 2 } else { 1 });
+            let pair = ("kafka.log:name=Size,partition=0,topic=pair,type=Log".to_owned(), 1);
+            site.answers(&pod).mbeans.extend((zone == "a").then_some(pair));
+        }
+        site.controller("orders-kraft-0", "GlobalPartitionCount", 2);
+    }),
+    ("warning:finalizer", |site| site.object(BROKER)["metadata"]["finalizers"] = json!(["cpgen.dev/replace-disk-v1"])),
     ("log-recovery", |site| starts(site, "Recovering unflushed segment 0\nCompleted load (7/50 completed in /a)\n")),
 ];
 
@@ -191,6 +202,7 @@ const KAFKA_ITSELF: &[Fault] = &[
     ("state-missing", |site| site.inspects("state-missing", "connect", "orders-connect-configs")),
     ("state-expires", |site| site.inspects("state-expires", "topic", "_schemas")),
     ("warning:declared-differs", |site| site.inspects("of-a-newer-watcher", "topic", "payments")),
+    ("certificate-untrusted", |site| site.inspects("certificate-untrusted", "broker", "*")),
     ("warning:deny-acl", |site| site.inspects("deny-acl", "principal", "User:CN=a b; exit 1")),
     ("warning:client-quota", |site| site.inspects("client-quota", "client-id+user", "*+*")),
     ("warning:broker-setting", |site| site.inspects("broker-setting", "broker", "*")),

@@ -75,4 +75,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: cf38b2506464ab252ced9a6f78027194
+  checksum: cde5121c630577b1c5960027c11260c9

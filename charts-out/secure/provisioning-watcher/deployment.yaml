@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: cf38b2506464ab252ced9a6f78027194
+        cpgen.dev/config-checksum: cde5121c630577b1c5960027c11260c9
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

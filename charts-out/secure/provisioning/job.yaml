@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-1930ac7a01
+  name: orders-provisioning-ee0e006619
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "03ae3a2c077e4367ed37b04ba9eef3c2"
+        cpgen.dev/config-checksum: "497d9683a722253ecb223e7a282c2c01"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false

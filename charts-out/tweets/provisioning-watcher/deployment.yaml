@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "6773caaa0a9c2f360446b3261d5953f8"
+        cpgen.dev/config-checksum: "7d01c4d03e1c7d815f1962a7ec6c58eb"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

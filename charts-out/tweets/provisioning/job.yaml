@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-27fce04589
+  name: tweets-provisioning-474effe238
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "5b4cd251209d0f02bd0e66400cd55428"
+        cpgen.dev/config-checksum: "36a9a17eae835fece5b1f43f396109cb"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false

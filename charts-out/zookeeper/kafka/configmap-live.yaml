@@ -25,6 +25,8 @@ data:
     orders-kafka-0.orders-kafka-headless.streaming.svc.cluster.local:9091
     orders-kafka-1.orders-kafka-headless.streaming.svc.cluster.local:9091
     orders-kafka-2.orders-kafka-headless.streaming.svc.cluster.local:9091
+  longest-hold: |
+    480
   budget: |
     orders-kafka-0.orders-kafka-headless.streaming.svc.cluster.local:9092 broker
     orders-kafka-1.orders-kafka-headless.streaming.svc.cluster.local:9092 broker
@@ -151,6 +153,8 @@ data:
     # stops them. Up to Kubernetes 1.36 a StatefulSet replaces the next pod whatever state the others are in. A broker that
     # serves nobody itself does not wait, and none waits for longer than CPGEN_HOLD_SECONDS.
     #
+    # With closeBudget, a node whose stop would break min ISR or the quorum waits for up to live/longest-hold instead.
+    #
     # Pools roll side by side, so that their nodes get here at the same moment. They take turns by the clock, and wait for up to
     # CPGEN_POOL_HOLD_SECONDS while the cluster depends on them. /tmp/hold says why a node waits, and /tmp/stop ends the wait.
     # /tmp/turn says that this node has its turn: it then waits only for obstacles.
@@ -170,11 +174,11 @@ data:
         is_alone /etc/cpgen/live/{controllers,zookeeper,brokers}
     }
 
-    # closes_budget PLACE: whether this pod has that place among those that are behind, as lag.sh says.
+    # closes_budget PATTERN: whether this pod has such a place among those that are behind, as lag.sh says.
     closes_budget() {
       local expiry place uptime
       IFS=. read -r uptime _ </proc/uptime
-      read -r expiry place _ 2>/dev/null </tmp/closing && ((uptime < expiry)) && [ "$place" = "$1" ]
+      read -r expiry place _ 2>/dev/null </tmp/closing && ((uptime < expiry)) && [[ $place =~ ^$1$ ]]
     }
 
     # obstacles: prints why this node should not stop now.
@@ -182,10 +186,12 @@ data:
       local reason
       # The replicas of a disk that this broker has lost come back with a new one, and not by waiting. Nobody needs the only broker
       # that is behind. But if a partition that it leads lacks a replica, a second one is behind.
-      local is_the_fault=${offline:-0}
-      if closes_budget alone && [[ $(verdict 127.0.0.1 "$CPGEN_READY_PORT") != *under-replicated* ]]; then is_the_fault=1; fi
+      local is_behind=
+      if closes_budget alone && [[ $(verdict 127.0.0.1 "$CPGEN_READY_PORT") != *under-replicated* ]]; then is_behind=1; fi
       reasons | while read -r reason; do
-        if [ "$is_the_fault" = 0 ] || [[ $reason == *": down" ]]; then echo "$reason"; fi
+        [[ -z $is_behind && ${offline:-0} == 0 || $reason == *": down" ]] || continue
+        # It may be behind because it cannot reach the port of a broker that runs.
+        [[ -n $is_behind && $(value "${reason%%:*}" kafka.server:type=KafkaServer,name=BrokerState) == 3 ]] || echo "$reason"
       done
       [ ! -f /etc/cpgen/live/members ] || absent_members is_voting
     }
@@ -193,6 +199,25 @@ data:
     # is_needed: whether the cluster depends on this node. One that is out of sync itself may be the fault.
     is_needed() {
       [[ $held == *"not in the quorum"* ]] || { [[ $held == *under-replicated* ]] && is_in_sync; }
+    }
+
+    # stops_writes: whether this node is not behind itself, and the quorum or a partition that lacks a replica has no other to spare.
+    # Once the controllers or ZooKeeper servers are gone, as when the namespace is deleted, waiting saves no write.
+    stops_writes() {
+      local host reason name
+      closes_budget '.+' && return 1
+      [[ -s /etc/cpgen/live/controllers || -s /etc/cpgen/live/zookeeper ]] && is_alone /etc/cpgen/live/{controllers,zookeeper} && return 1
+      [[ $held != *"not in the quorum"* ]] || return 0
+      while IFS=: read -r host reason; do
+        [[ $reason == *under-replicated* ]] || continue
+        for name in AtMinIsrPartitionCount UnderMinIsrPartitionCount; do
+          if [[ $(value "$host" "kafka.server:type=ReplicaManager,name=$name") == [1-9]* ]]; then
+            is_in_sync
+            return
+          fi
+        done
+      done <<<"$held"
+      return 1
     }
 
     # is_turn: whether only this pool may stop a node now. A turn lasts 15 seconds, of which the last 9 are for the others to see
@@ -246,10 +271,11 @@ data:
     offline=$(value 127.0.0.1 kafka.log:type=LogManager,name=OfflineLogDirectoryCount)
     # A rolling update of Kubernetes 1.37 deletes both pods that close the budget at once. The second has to wait for the first.
     ! closes_budget first || CPGEN_HOLD_SECONDS=$((CPGEN_HOLD_SECONDS / 3))
-    limit=$((${CPGEN_POOL_HOLD_SECONDS:-0} + CPGEN_HOLD_SECONDS))
+    limit=$((${CPGEN_POOL_HOLD_SECONDS:-0} + CPGEN_HOLD_SECONDS)) longest=0
+    [ ! -f /etc/cpgen/live/longest-hold ] || read -r longest </etc/cpgen/live/longest-hold
     # Since when nothing has been in the way, and when this node was last needed.
     healthy=0 needed=0
-    while [ "$SECONDS" -lt "$limit" ] && [ ! -e /tmp/stop ]; do
+    while ((SECONDS < limit || SECONDS < longest)) && [ ! -e /tmp/stop ]; do
       asked=$SECONDS
       [ ! -e /tmp/turn ] || quiet=0
       held=$(obstacles)
@@ -257,7 +283,10 @@ data:
         is_last && release
         healthy=$SECONDS
       fi
-      if [ -z "$held" ] || { [ -n "${CPGEN_POOL_HOLD_SECONDS:-}" ] && is_needed; }; then
+      if ((longest > limit)) && [ -n "$held" ] && stops_writes; then
+        # After the usual time, it takes 15 seconds without this reason to end the wait, because an answer may be late.
+        needed=$((SECONDS - CPGEN_HOLD_SECONDS + 15 > needed ? SECONDS - CPGEN_HOLD_SECONDS + 15 : needed)) end=$longest
+      elif [ -z "$held" ] || { [ -n "${CPGEN_POOL_HOLD_SECONDS:-}" ] && is_needed; }; then
         needed=$SECONDS end=$limit
       else
         end=$((needed + CPGEN_HOLD_SECONDS < limit ? needed + CPGEN_HOLD_SECONDS : limit))

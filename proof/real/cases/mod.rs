@@ -23,6 +23,7 @@ mod faithful;
 mod gitops;
 mod governed;
 mod growing;
+mod healthy;
 mod helm;
 mod images;
 mod incidents;
@@ -179,6 +180,7 @@ pub const CASES: &[&[Case]] = &[
     pace::CASES,
     incidents::CASES,
     clients::CASES,
+    healthy::CASES,
     access::CASES,
     failover::CASES,
     backup::CASES,

@@ -12,7 +12,12 @@ use crate::real::cluster::process::at_once;
 const WITH_OPERATOR: [&str; 4] = ["watching::", "alerting::", "rolling::kraft", "rolling::zookeeper"];
 
 /// The cases that import the images of a further line.
-const WITH_IMAGES: [(&str, Line); 6] = [
+const WITH_IMAGES: [(&str, Line); 11] = [
+    ("healthy::", Line::V6_1),
+    ("healthy::", Line::V6_2),
+    ("healthy::", Line::V7_4),
+    ("healthy::", Line::V8_2),
+    ("healthy::", Line::V8_4),
     ("old::6_1", Line::V6_1),
     ("old::6_2", Line::V6_2),
     ("old::7_4", Line::V7_4),

@@ -1,6 +1,12 @@
 //! Storage classes, and local volumes for claims. Every disk has a `lost+found`, like a new ext4 file system.
 
 use std::fmt::Write;
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context, Result};
+
+use super::Cluster;
 
 /// The default class, and the class in the profiles.
 pub const CLASSES: [&str; 2] = ["standard", "fast"];
@@ -29,4 +35,17 @@ pub fn local(name: &str, class: &str, node: &str, path: &str) -> String {
          nodeSelectorTerms:\n        - matchExpressions: [{{key: kubernetes.io/hostname, operator: In, values: \
          [{node}]}}]\n"
     )
+}
+
+impl Cluster {
+    /// Lets Kafka crash on the free volumes of a class, although they can be written: a file is in the place of its folder.
+    pub fn spoil_volumes(&self, class: &str) -> Result<()> {
+        for volume in self.api.list("/api/v1/persistentvolumes")? {
+            if volume["spec"]["storageClassName"] == class && volume["status"]["phase"] == "Available" {
+                let folder = volume["spec"]["local"]["path"].as_str().context("the volume is not local")?;
+                fs::write(Path::new(folder).join("logs"), "")?;
+            }
+        }
+        Ok(())
+    }
 }

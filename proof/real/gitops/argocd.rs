@@ -78,6 +78,11 @@ impl<'a> ArgoCd<'a> {
         self.cluster.ask(&["delete", "application", "kafka-prod", "-n", "argocd", "--wait=false"]).map(drop)
     }
 
+    /// Returns how many tries of the current sync have failed.
+    pub fn failed_tries(&self) -> Result<u64> {
+        Ok(self.cluster.api.get(APPLICATION)?["status"]["operationState"]["retryCount"].as_u64().unwrap_or(0))
+    }
+
     /// Points the Application at another folder.
     pub fn follow(&self, path: &str) -> Result<()> {
         self.cluster.api.patch(APPLICATION, &json!({ "spec": { "source": { "path": path } } }))

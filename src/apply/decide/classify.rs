@@ -7,6 +7,7 @@
 //! | a plan | its end, with `--rollback` | revert it |
 //! | an unfinished plan | its end, or of that shape | resume it |
 //! | an unfinished plan | its start, or of that shape | revert as many stages as have a rollback, and choose again |
+//! | an unfinished replacement of disks | neither its end nor its start | a new plan from where the cluster is, and then the remaining disks |
 //! | an unfinished plan | others | a new plan from where the cluster is |
 //! | a plan that has ended | its start, and older or without a plan of their own | revert it |
 //! | else | | what [`review`] finds: a new plan, a change at once, or a refusal |
@@ -23,7 +24,7 @@ use super::objections::Situation;
 use super::review::{Change, Review, review};
 use super::route::{self, Ending, Origin, Position, Route, StageRun};
 use super::sync::{Commit, CommitKind};
-use super::{Inputs, Sides, Stages, downgrade};
+use super::{Inputs, Sides, Stages, disks, downgrade};
 use crate::apply::look::inventory::{Inventory, Ownership, carried, values_of};
 use crate::apply::store::record::{Progress, Record, State};
 use crate::apply::store::running::{self, OTHER_NODES, Running, Source, Sources};
@@ -155,14 +156,21 @@ impl<'c> Classifier<'c> {
             return Ok(None);
         }
         let Some(recorded) = self.recorded(new) else { return Ok(None) };
+        let is_start = is_same_platform(recorded.plan.start(), objects);
         Ok(match place_in(&recorded.plan, objects) {
             Place::End if is_rollback => Some(Case::Undo(recorded)),
             _ if recorded.progress.state == State::Ended => None,
             Place::End if recorded.is_identical => Some(Case::Resume(recorded)),
+            // The stage that replaces disks may be waiting for the very topics that these values bring.
+            Place::LikeEnd | Place::LikeStart if self.is_replacing() && !is_start && !is_rollback => None,
             Place::LikeEnd if !is_rollback => self.retargeted(&recorded, new).map(Case::Resume),
             Place::LikeStart => self.revert_unfinished(recorded, objects)?,
             Place::End | Place::LikeEnd | Place::Elsewhere => None,
         })
+    }
+
+    fn is_replacing(&self) -> bool {
+        !self.record.edited_disks.is_empty()
     }
 
     /// Classifies a change from known values, while no plan is unfinished.
@@ -206,7 +214,7 @@ impl<'c> Classifier<'c> {
         drop(commit.diff);
         if kind == CommitKind::Unplanned {
             if self.is_tool_in_charge() {
-                self.object_to_overlays(&running, objects);
+                self.object_to_overlays(&running, &[objects]);
             }
             return Ok(Case::AtOnce(Some(running)));
         }
@@ -225,7 +233,8 @@ impl<'c> Classifier<'c> {
         };
         self.remarks.objections.extend(Vec::from_iter(commit.risks.into_iter().filter(is_open_now)));
         if self.tool.is_some() {
-            self.object_to_overlays(&running, objects);
+            let stages = Vec::from_iter(plan.plan.stages.iter().map(|stage| plan.objects(&stage.edge.folder)));
+            self.object_to_overlays(&running, &stages);
         }
         Ok(Case::Begin { plan, running, accepted: names })
     }
@@ -293,7 +302,11 @@ impl<'c> Classifier<'c> {
     }
 
     /// Returns the plan from the first values that the cluster is not ahead of in a dangerous way, or else the first plan.
-    fn best_plan(&self, candidates: Vec<Running>, new: &Arc<plan::State>) -> Result<Case<'static>> {
+    fn best_plan(&self, mut candidates: Vec<Running>, new: &Arc<plan::State>) -> Result<Case<'static>> {
+        // From the values before an unfinished replacement, its stage would come first again.
+        let edited_disks = &self.record.edited_disks;
+        candidates.sort_by_key(|running| !disks::has_templates(edited_disks, running.objects(), self.inputs.snapshot));
+
         let has_choice = candidates.len() > 1;
         let mut first = None;
         for running in candidates {

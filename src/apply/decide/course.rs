@@ -10,8 +10,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::route::{self, Origin, Route, StageRun, Task};
-use super::{Checks, Goal, Inputs, Standing, objections, review, steps};
+use super::route::{self, Ending, Origin, Route, StageRun, Task};
+use super::{Checks, Goal, Inputs, Standing, disks, objections, review, steps};
 use crate::apply::look::inventory::{Inventory, Ownership, carried, values_of};
 use crate::apply::store::Stored;
 use crate::apply::store::record::{Progress, Record};
@@ -166,6 +166,9 @@ impl<'c> Chooser<'c> {
                 snapshot.platform
             ));
         }
+        let edited_disks = disks::unfinished(self.record(), self.inputs.rendering);
+        self.course.standing.record.edited_disks.extend(edited_disks.into_iter().flatten());
+
         let way = match goal {
             Goal::Values(new) | Goal::Commit(new, _) => {
                 self.read_acceptances(&new.side);
@@ -193,6 +196,9 @@ impl<'c> Chooser<'c> {
         self.course.objections.extend(route.stages().flat_map(|stage| objections::planned(stage, snapshot)));
         if self.record().has_leftover_moves && !route.tasks.is_empty() {
             route.tasks.push(Task::CancelMoves);
+        }
+        if !self.record().edited_disks.is_empty() && !route.tasks.is_empty() && route.ending == Ending::Complete {
+            route.tasks.push(Task::FinishDisks);
         }
         Ok(Way::Follow(route))
     }

@@ -33,7 +33,7 @@ pub fn interference(task: &Task, standing: &Standing, expected: &Snapshot, input
         Task::Restart(word) => restart::effects(word.as_deref(), snapshot),
         Task::ReplaceDisks(named) => restart::effects(Some(&named.pod), snapshot),
         Task::Uninstall { deletes_pvcs } => uninstall::effects(*deletes_pvcs, standing, snapshot),
-        Task::Drill(_) | Task::CancelMoves => BTreeSet::new(),
+        Task::Drill(_) | Task::CancelMoves | Task::FinishDisks => BTreeSet::new(),
     };
     if task.stage().is_some() && expected.has_same_objects(inputs.snapshot) {
         return None;

@@ -181,6 +181,7 @@ pub(super) fn task(route: &Route, number: usize, standing: &Standing, inputs: In
             decision.steps = cancel::steps(&mut decision.standing.record, route.target.as_deref(), inputs)?;
             decision
         }
+        Task::FinishDisks => disks::finish(route, standing, inputs)?,
         Task::Restart(word) => restart::decide(word.as_deref(), standing, inputs)?,
         Task::ReplaceDisks(named) => replacement::decide(named, standing, inputs)?,
         Task::Uninstall { deletes_pvcs } => uninstall::decide(*deletes_pvcs, standing, inputs.snapshot)?,

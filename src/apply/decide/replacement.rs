@@ -2,13 +2,15 @@
 //! for a stage.
 
 use std::collections::BTreeSet;
+use std::fmt::Display;
 
 use kube_verdict::pod::items;
 use kube_verdict::text::Quantity;
 use serde_json::Value;
 
+use super::rolling::Targets;
 use super::{Decision, Inputs, Standing, Step, restart, trial};
-use crate::apply::look::inventory::is_protected;
+use crate::apply::look::inventory::{is_deleted, is_protected};
 use crate::apply::look::{Snapshot, absence};
 use crate::apply::store::running::carried_side;
 use crate::apply::{Error, Result, listed};
@@ -16,12 +18,13 @@ use crate::change::accept::Objection;
 use crate::change::risks::RiskName;
 use crate::cluster::ObjectRef;
 use crate::manifest::config_maps;
-use crate::observe::live::{Pvc, uid};
+use crate::model::component::operations::RECORD_TOPIC;
+use crate::observe::live::{Pod, Pvc, uid};
 use crate::observe::pod::Disk;
 use crate::observe::roll::parking::is_parked;
-use crate::observe::{self, pod, roll};
+use crate::observe::{self, Sight, pod, roll};
 use crate::plan::{self, Side};
-use crate::roller::{Partitions, Replacement};
+use crate::roller::{Claims, Member, Parking, Partitions, Platform, Replacement};
 
 /// The disks of one pod, as the user has named them. A pod with one disk needs no name.
 #[derive(Clone)]
@@ -34,25 +37,94 @@ pub struct NamedDisks {
 #[derive(Clone)]
 pub struct DiskSwap {
     pub pod: String,
-    /// In the order of their deletion.
+    /// In the order of their deletion. There are none if an earlier run has replaced them, or none differs.
     pub claims: Vec<Value>,
     /// The StatefulSet that creates their successors.
     pub set: Value,
-    /// True if these will be of another class or size, and the old ones have data.
-    pub needs_trial: bool,
 }
 
 /// The replacements of one task.
 #[derive(Clone, Default)]
 pub struct DiskSwaps {
     pub nodes: Vec<DiskSwap>,
-    /// The pods that must have all their data first. An earlier run may have replaced their disks.
-    pub peers: BTreeSet<String>,
+    /// Their StatefulSets.
+    pub sets: Vec<ObjectRef>,
+    /// True if the user has named the disk, and false if the disks go because of an edit.
+    pub is_named: bool,
     /// The objects of the Job that throttles the copy to a broker.
     pub refill: Vec<Value>,
 }
 
+impl DiskSwaps {
+    /// `running` has the values for the Job that throttles the copy, and `target` its rate.
+    pub fn new(nodes: Vec<DiskSwap>, running: Option<Side>, target: Option<&Side>, inputs: Inputs) -> DiskSwaps {
+        let sets = BTreeSet::from_iter(nodes.iter().map(|swap| ObjectRef::of(&swap.set)));
+        let has_brokers = nodes.iter().any(|swap| pod::component(&swap.set) == "kafka");
+        // The version may be too old for the Job.
+        let job = running.filter(|_| has_brokers).and_then(|side| plan::refill(side, target, inputs.rendering).ok());
+        let refill = job.into_iter().flatten().map(|object| object.value).collect();
+        DiskSwaps { nodes, sets: sets.into_iter().collect(), is_named: false, refill }
+    }
+
+    /// Iterates over the nodes that still have PVCs to lose.
+    pub fn outdated(&self) -> impl Iterator<Item = &DiskSwap> {
+        self.nodes.iter().filter(|swap| !swap.claims.is_empty())
+    }
+
+    pub fn of(&self, pod: &str) -> Option<&DiskSwap> {
+        self.nodes.iter().find(|swap| swap.pod == pod)
+    }
+
+    /// Returns how far each node is.
+    pub fn members(&self, sight: &Sight) -> Vec<Member> {
+        let member = |swap: &DiskSwap| {
+            let node = sight.platform.find(&swap.pod)?;
+            let pod = sight.pod(node);
+            let parking = match pod.filter(|pod| is_parked(pod)) {
+                None => Parking::Free,
+                Some(pod) if Pod(pod).has_stopped() => Parking::Ended,
+                Some(pod) if pod::is_stopping(pod) => Parking::Stops,
+                Some(_) => Parking::Runs,
+            };
+            Some(Member { node, claims: swap.claims_now(pod, &sight.observation.claims), parking })
+        };
+        self.nodes.iter().filter_map(member).collect()
+    }
+
+    /// Returns the steps that come before a StatefulSet changes. Only a replacement that `begins` tries all nodes first.
+    pub fn preparation(&self, begins: bool) -> Vec<Step> {
+        let has_brokers = self.outdated().any(|swap| pod::component(&swap.set) == "kafka");
+        let record = has_brokers.then(|| Step::ReplicateRecord(self.refill.clone()));
+        record.into_iter().chain(begins.then(|| Step::TryDisks(self.clone()))).collect()
+    }
+
+    pub fn roll(self) -> Step {
+        Step::Roll { targets: Targets::Disks(self), job: None }
+    }
+}
+
 impl DiskSwap {
+    /// Looks for its PVCs among the `live` ones, by their UIDs.
+    fn claims_now(&self, pod: Option<&Value>, live: &[Value]) -> Claims {
+        let is_own = |claim: &&Value| self.claims.iter().any(|own| uid(own) == uid(claim));
+        let left = Vec::from_iter(live.iter().filter(is_own));
+        // A PVC that somebody has deleted by hand stays until its pod stops.
+        let is_in_use = pod.is_some_and(|pod| pod::has_started(pod) && !pod::is_stopping(pod));
+
+        match left.first() {
+            None => Claims::Gone,
+            Some(first) if !is_in_use && left.iter().all(|claim| is_deleted(claim)) => {
+                Claims::Deleted(pod::name(first).to_owned())
+            }
+            Some(_) if left.iter().all(|claim| Pvc(claim).is_blank()) => Claims::Blank,
+            Some(_) => Claims::Outdated,
+        }
+    }
+
+    pub fn is_blank(&self) -> bool {
+        self.claims.iter().all(|claim| Pvc(claim).is_blank())
+    }
+
     /// Iterates over its PVCs, each with the template of its successor.
     pub fn templates(&self) -> impl Iterator<Item = (&Value, &Value)> {
         self.claims.iter().filter_map(|claim| {
@@ -65,7 +137,10 @@ impl DiskSwap {
         // Keys are made from this sentence. Names recur, so it has the UID.
         let sentence =
             |claim: &Value| format!("pvc/{} with the UID {} is deleted with its data", pod::name(claim), uid(claim));
-        let deletions = self.claims.iter().map(|claim| Objection::new(RiskName::REPLACE_DISK, sentence(claim)));
+        let deletions = self.claims.iter().map(|claim| {
+            Objection::new(RiskName::REPLACE_DISK, sentence(claim))
+                .with_label(format!("deletes pvc/{}", pod::name(claim)))
+        });
         deletions.chain(trial::has_used_static_volume(self).then(trial::objection)).collect()
     }
 
@@ -84,7 +159,7 @@ impl DiskSwap {
         if let Some(claim) = self.claims.iter().find(|claim| is_protected(claim)) {
             Err(refusal(
                 &self.pod,
-                &format!("pvc/{} is marked not to be deleted; remove that annotation first", pod::name(claim)),
+                format!("pvc/{} is marked not to be deleted; remove that annotation first", pod::name(claim)),
             ))
         } else if files.any(|map| map["data"]["never-format"].is_string()) {
             Err(refusal(&self.pod, "it would not start with an empty one; apply `kafka.formatDisks: true` first"))
@@ -92,12 +167,6 @@ impl DiskSwap {
             Ok(())
         }
     }
-}
-
-/// Returns the objects for [`DiskSwaps::refill`], or none if the values are unknown or their version cannot run the Job.
-pub fn refill(running: Option<Side>, target: Option<&Side>, inputs: Inputs) -> Vec<Value> {
-    let objects = running.and_then(|side| plan::refill(side, target, inputs.rendering).ok());
-    objects.into_iter().flatten().map(|object| object.value).collect()
 }
 
 /// Returns the disks of a StatefulSet that go if the `named` ones do, in the order of their deletion.
@@ -113,7 +182,7 @@ pub fn with_dependents<'s>(set: &'s Value, named: &[&'s str]) -> Vec<&'s str> {
     log.into_iter().chain(named.iter().copied().filter(|disk| Some(*disk) != log)).collect()
 }
 
-pub fn refusal(pod: &str, obstacle: &str) -> Error {
+pub fn refusal(pod: &str, obstacle: impl Display) -> Error {
     Error::Stopped(format!("{pod} keeps its disk: {obstacle}"))
 }
 
@@ -127,38 +196,53 @@ pub fn decide(named: &NamedDisks, standing: &Standing, inputs: Inputs) -> Result
         )));
     };
     let claim =
-        |disk: &Disk| replaceable_claim(disk, set, snapshot).cloned().map_err(|obstacle| refusal(name, &obstacle));
+        |disk: &Disk| replaceable_claim(disk, set, snapshot).cloned().map_err(|obstacle| refusal(name, obstacle));
     let claims = chosen_disks(named, pod, set)?.iter().map(claim).collect::<Result<Vec<Value>>>()?;
-    let mut swap = DiskSwap { pod: name.clone(), claims, set: set.clone(), needs_trial: false };
+    let swap = DiskSwap { pod: name.clone(), claims, set: set.clone() };
     swap.check(snapshot)?;
-    let changes_class = swap
-        .templates()
-        .any(|(old, new)| Pvc(new).storage_class().is_some_and(|class| Pvc(old).storage_class() != Some(class)));
-    swap.needs_trial = changes_class && pod::is_ready(pod) && !pod::is_stopping(pod);
+
     let mut decision =
         Decision { heading: vec![observe::diagnose(observation).summary()], ..Decision::empty(standing) };
-    // The step releases a pod that an earlier run has stopped, whatever it finds.
-    if !(is_parked(pod) && pod::is_stopping(pod)) {
-        let platform = roll::platform(observation);
-        // Only the step is sure to start the tool that lists the ISRs, and to read the log of a broker that starts.
-        let node = platform.find(name).filter(|_| !matches!(platform.partitions, Partitions::Unknown(_)));
-        let node = node.filter(|node| !platform.nodes[*node].may_recover_logs());
-        if let Some(obstacle) = node.and_then(|node| Replacement::of(node, &platform).obstacle_before_stop(&platform)) {
-            return Err(refusal(name, &obstacle));
+    // The roll releases a pod that an earlier run has stopped, whatever it finds.
+    let is_stopped = is_parked(pod) && pod::is_stopping(pod);
+    if !is_stopped {
+        if !swap.is_blank() {
+            check_early(name, &roll::platform(observation))?;
         }
         (decision.checks, decision.objections) =
             restart::losses(&BTreeSet::from([ObjectRef::of(set)]), &[pod], &standing.ownership, snapshot);
     }
     decision.objections.extend(swap.objections());
     decision.description.push(swap.description());
-    let recorded = standing.record.values.as_ref().and_then(|saved| saved.open());
-    let running = carried_side(snapshot, recorded.as_ref().unwrap_or(&Side::default())).ok().or(recorded);
-    let refill = refill(running.filter(|_| pod::component(pod) == "kafka"), None, inputs);
-    let needs_trial = swap.needs_trial;
-    let swaps = DiskSwaps { nodes: vec![swap], peers: BTreeSet::new(), refill };
-    let steps =
-        needs_trial.then(|| Step::TryDisks(swaps.clone())).into_iter().chain([Step::ReplaceDisks(swaps)]).collect();
+
+    let swaps =
+        DiskSwaps { is_named: true, ..DiskSwaps::new(vec![swap], running_values(standing, snapshot), None, inputs) };
+    let mut steps = if is_stopped { Vec::new() } else { swaps.preparation(false) };
+    steps.push(swaps.roll());
     Ok(Decision { steps, question: Some("Go on?".to_owned()), ..decision })
+}
+
+/// Returns the values that run, outside a stage.
+pub fn running_values(standing: &Standing, snapshot: &Snapshot) -> Option<Side> {
+    let recorded = standing.record.values.as_ref().and_then(|saved| saved.open());
+    carried_side(snapshot, recorded.as_ref().unwrap_or(&Side::default())).ok().or(recorded)
+}
+
+/// Refuses before the question, as far as the snapshot tells. Only the roll is sure to start the tool that lists the ISRs, and to
+/// read the log of a broker that starts.
+fn check_early(pod: &str, platform: &Platform) -> Result<()> {
+    let node = platform.find(pod).filter(|node| !platform.nodes[*node].may_recover_logs());
+    let Some(node) = node.filter(|_| !matches!(platform.partitions, Partitions::Unknown(_))) else { return Ok(()) };
+
+    match Replacement::of(node, platform).check_before_stop(platform) {
+        Err(obstacle) if !obstacle.partition().is_some_and(is_record_partition) => Err(refusal(pod, obstacle)),
+        _ => Ok(()),
+    }
+}
+
+/// True for the partition in which the Job of the throttle keeps its record. [`Step::ReplicateRecord`] gives it its replicas.
+pub fn is_record_partition(name: &str) -> bool {
+    name.strip_suffix("-0") == Some(RECORD_TOPIC)
 }
 
 /// Returns the disks in the order of their deletion.

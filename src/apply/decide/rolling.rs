@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use super::Inputs;
 use super::objections::Situation;
+use super::replacement::DiskSwaps;
 use crate::apply::look::inventory::{is_node_set, label, values_of};
 use crate::apply::shortened;
 use crate::change::accept::Objection;
@@ -31,6 +32,8 @@ pub enum Targets {
     Stuck(ObjectRef),
     /// These pods, for `cpgen restart`.
     Pods(Vec<Value>),
+    /// The nodes that still have these PVCs.
+    Disks(DiskSwaps),
 }
 
 /// True if a pod has no volume for one of the claim templates of its StatefulSet.
@@ -110,8 +113,14 @@ impl Targets {
         match self {
             Targets::Held(sets) => sets,
             Targets::Stuck(set) => std::slice::from_ref(set),
+            Targets::Disks(swaps) => &swaps.sets,
             Targets::Pods(_) => &[],
         }
+    }
+
+    /// True if the pods stop although their template stays. A disruption budget holds that back.
+    pub fn is_restart(&self) -> bool {
+        matches!(self, Targets::Pods(_) | Targets::Disks(_))
     }
 
     /// True if the pods of a StatefulSet stop by lowering its partition.
@@ -122,7 +131,7 @@ impl Targets {
     /// Returns what is left of the roll, with batches of one pod.
     pub fn goal(&self, sight: &Sight, roll: &Roll, may_delete: bool) -> Goal {
         let platform = &sight.platform;
-        let needs_settling = !matches!(self, Targets::Pods(_)) || platform.unasked().is_some();
+        let needs_settling = !self.is_restart() || platform.unasked().is_some();
         let mut goal = Goal { batch: 1, needs_settling, ..Goal::default() };
         let mut by_workload: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
         for (index, node) in platform.nodes.iter().enumerate() {
@@ -169,6 +178,10 @@ impl Targets {
             return Vec::from_iter(
                 nodes.into_iter().map(|index| (index, chosen.iter().any(|pod| uid(pod) == node(index).uid))),
             );
+        }
+        if let Targets::Disks(swaps) = self {
+            let own = swaps.members(sight).into_iter().filter(|member| nodes.contains(&member.node));
+            return own.map(|member| (member.node, member.claims.are_outdated())).collect();
         }
         if !self.sets().contains(&ObjectRef::of(workload)) {
             return Vec::new();

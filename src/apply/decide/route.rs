@@ -57,6 +57,8 @@ pub enum Task {
     Drill(Vec<Object>),
     /// Cancels the moves of an abandoned plan, if no stage has done so.
     CancelMoves,
+    /// Replaces the PVCs that an unfinished replacement has left.
+    FinishDisks,
     Restart(Option<String>),
     ReplaceDisks(super::NamedDisks),
     Uninstall {
@@ -153,7 +155,7 @@ impl Task {
             Task::Stage(stage) => {
                 Needs { wanted: stage.wanted(), others: objections::needs(stage), ..Needs::default() }
             }
-            Task::Drill(_) | Task::CancelMoves => Needs::default(),
+            Task::Drill(_) | Task::CancelMoves | Task::FinishDisks => Needs::default(),
             Task::Restart(_) | Task::ReplaceDisks(_) => Needs { health: true, ..Needs::default() },
             Task::Uninstall { .. } => Needs { surroundings: true, ..Needs::default() },
         }

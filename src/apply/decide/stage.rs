@@ -95,14 +95,16 @@ fn steps_of(
         all.push(Step::Remember(of_checks));
         all.extend(checks.into_iter().map(|(job, objects)| Step::CheckPrecondition(job, objects)));
     }
-    let swaps = disks::swaps(situation, route, inputs)?;
+    let settled = steps::settled(situation);
+    let is_unfinished = !record.edited_disks.is_empty() || stage.has_begun;
+    let swaps = disks::swaps(situation, route, is_unfinished, inputs)?;
     known.extend(swaps.refill.iter().map(ObjectRef::of));
-    // The checks of disks come before any change, unless a killed run has left pods without their StatefulSet.
-    let has_all_sets =
-        stage.edge.disk_changes().all(|change| inventory.get(&ObjectRef::stateful_set(&change.stateful_set)).is_some());
-    let mut disk_steps = vec![Step::TryDisks(swaps.clone()), Step::ReplaceDisks(swaps)];
-    all.extend(has_all_sets.then(|| disk_steps.remove(0)));
     all.extend(steps::handovers(situation));
+    if swaps.outdated().next().is_some() {
+        all.extend(disks::topics_first(situation, &settled));
+        all.extend(swaps.preparation(!is_unfinished));
+    }
+    let mut disk_roll = Some(swaps.roll());
 
     let before = inventory.snapshot.carried();
     let unpruned = if ownership.prunes { None } else { before };
@@ -124,14 +126,12 @@ fn steps_of(
         all.extend(cancel::steps(record, route.target.as_deref(), inputs)?);
     }
     all.extend(steps::earlier_rollouts(situation));
-    let settled = steps::settled(situation);
     // A PVC that cannot grow must not leave another StatefulSet deleted.
     all.extend(disks::patches(stage, inventory.snapshot));
-    let is_patch = |action: &&Action| matches!(action, Action::PatchPvcs { .. });
-    for action in changes.iter().filter(is_patch).chain(changes.iter().filter(|action| !is_patch(action))) {
+    for action in changes {
         all.extend(steps::for_action(action, situation, &known, &settled, &record.recreated)?);
-        if let Action::ReplacePvcs(_) = action {
-            all.append(&mut disk_steps);
+        if let Action::Apply { .. } = action {
+            all.extend(disk_roll.take());
         }
         if let Action::Wait { .. } = action {
             (record.values, record.carried) = (stage.values_after.clone(), [after.clone()].into());

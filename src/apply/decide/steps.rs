@@ -72,10 +72,10 @@ pub enum Step {
         targets: Targets,
         job: Option<Box<Step>>,
     },
+    /// Runs the Job of the throttle with these objects, if the topic with its record lacks replicas.
+    ReplicateRecord(Vec<Value>),
     /// Sees that each node can do without its PVCs, would get new ones, and has room there.
     TryDisks(DiskSwaps),
-    /// Stops one node after another, deletes its PVCs, and waits until it has all its data back.
-    ReplaceDisks(DiskSwaps),
     /// Applies StatefulSets without their hold.
     Release(Vec<Value>),
     /// Tells these nodes that all of them stop, so that their preStop hooks do not wait for each other.
@@ -99,9 +99,10 @@ impl Step {
             Step::Apply(objects)
             | Step::Create(objects)
             | Step::Release(objects)
+            | Step::ReplicateRecord(objects)
             | Step::AnnounceStop(objects)
             | Step::WaitUntilGone(objects) => objects.is_empty(),
-            Step::TryDisks(swaps) | Step::ReplaceDisks(swaps) => swaps.nodes.is_empty() && swaps.peers.is_empty(),
+            Step::TryDisks(swaps) | Step::Roll { targets: Targets::Disks(swaps), .. } => swaps.nodes.is_empty(),
             Step::Mark(patches) | Step::Hold(patches) => patches.is_empty(),
             Step::Roll { targets: Targets::Held(sets), .. } => sets.is_empty(),
             _ => false,
@@ -165,7 +166,7 @@ pub fn is_past_checks(situation: &Situation) -> bool {
 }
 
 /// Returns a manifest as it is applied.
-fn with_marks(object: &Value, situation: &Situation) -> Value {
+pub fn with_marks(object: &Value, situation: &Situation) -> Value {
     let (name, mut manifest) = (ObjectRef::of(object), situation.inventory.as_applied(object));
     if !situation.inventory.is_foreign(&name)
         && let Some(live) = situation.inventory.get(&name)
@@ -326,8 +327,9 @@ pub fn earlier_rollouts(situation: &Situation) -> Option<Step> {
     let rolling = sets.filter(|set| is_node_set(set) && is_rolling(set)).map(ObjectRef::of);
     let rolling = Vec::from_iter(rolling.filter(|name| !situation.inventory.snapshot.held.contains(name)));
     let stage = situation.stage;
-    // Larger PVCs restart no pod, and may be what a stuck rollout needs.
-    let is_ordered = stage.is_staged && !stage.is_rollback && !stage.has_begun && !stage.edge.restarts.is_empty();
+    // Larger or new PVCs may be what a stuck rollout needs.
+    let changes_pods = !stage.edge.restarts.is_empty() && stage.edge.disk_changes().next().is_none();
+    let is_ordered = stage.is_staged && !stage.is_rollback && !stage.has_begun && changes_pods;
     (is_ordered && !rolling.is_empty()).then_some(Step::Wait { names: rolling, needs_all_pods: false })
 }
 
@@ -368,7 +370,6 @@ pub fn for_action(
         |object: &Value, stages: &[&str]| label(object, STAGE_LABEL).is_some_and(|stage| stages.contains(&stage));
     Ok(match action {
         Action::RunJob { .. } => vec![job_of(action, situation)?],
-        Action::PatchPvcs { names, patch } => vec![Step::PatchPvcs(pvcs(names), patch.clone())],
         Action::OrphanStatefulSet { name } => orphan(&[ObjectRef::stateful_set(name)]),
         Action::TakeOver { objects, .. } => orphan(objects),
         Action::Delete { objects } => removal(leftovers(objects, situation).deleted, Cascade::Background),
@@ -453,8 +454,8 @@ pub fn for_action(
             let lines = absent.clone().map(|object| Step::Say(format!("  creating {}", ObjectRef::of(object))));
             lines.chain([Step::Create(absent.cloned().collect())]).collect()
         }
-        // All of them are one step, after the apply.
-        Action::ReplacePvcs(_) => Vec::new(),
+        // `disks` has their steps.
+        Action::PatchPvcs { .. } | Action::ReplacePvcs(_) => Vec::new(),
         Action::DeletePvcs { names } => {
             let is_kept = |name: &ObjectRef| inventory.snapshot.find(name).is_some_and(is_protected);
             let (kept, names): (Vec<ObjectRef>, _) = pvcs(names).into_iter().partition(is_kept);

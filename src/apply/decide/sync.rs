@@ -14,7 +14,7 @@ use super::review::{Change, review};
 use super::rolling::{needs_roller, restarted};
 use super::{Checks, PodSet, downgrade, pvcs};
 use crate::apply::look::fields::is_scaled_by_hand;
-use crate::apply::look::inventory::{Inventory, Ownership, is_node_set, is_protected, label, values_of};
+use crate::apply::look::inventory::{self, Inventory, Ownership, is_node_set, is_protected, label, values_of};
 use crate::apply::store::running::Running;
 use crate::apply::{Error, LoadedPlan, Result, shortened};
 use crate::change::accept::Objection;
@@ -62,7 +62,8 @@ impl Classifier<'_> {
 
     /// True in the runner, unless a plan has left work that only cpgen can do.
     pub fn is_tool_in_charge(&self) -> bool {
-        self.tool.is_some() && self.record.unfinished().is_none() && !self.record.has_leftover_moves
+        let has_leftovers = self.record.has_leftover_moves || !self.record.edited_disks.is_empty();
+        self.tool.is_some() && self.record.unfinished().is_none() && !has_leftovers
     }
 
     /// True if cpgen has applied objects that `objects` lack, and that the tool would not prune because it has never seen them.
@@ -153,20 +154,28 @@ impl Classifier<'_> {
         is_upgrade.then(|| manifests.iter().filter_map(as_applied).collect())
     }
 
-    /// The stages would remove what an overlay has added, and the tool would restart the pods again to bring it back.
-    pub fn object_to_overlays(&mut self, running: &Running, objects: &[Object]) {
-        let differing = |objects: &[Object]| {
+    /// The stages would remove what an overlay has added, and the tool would restart the pods again to bring it back. `stages` has
+    /// the objects of each stage, and the last ones are those of the commit.
+    pub fn object_to_overlays(&mut self, running: &Running, stages: &[&[Object]]) {
+        let drift = |objects: &[Object]| {
             // The manifests do not carry the topics and users that these objects were rendered from.
             let known: Vec<Object> =
                 objects.iter().filter(|object| component_label(&object.value) != "provisioning").cloned().collect();
-            self.inventory(&known).differences(&known)
+            self.inventory(&known).drift(&known)
         };
         let matching = |objects: &[Object]| {
-            let differing = differing(objects);
+            let differing = inventory::differences(&drift(objects));
             Vec::from_iter(values_of(objects).map(ObjectRef::of).filter(|name| !differing.contains(name)))
         };
-        let mut differences =
-            differing(self.with_live_programs(running.objects()).as_deref().unwrap_or(running.objects()));
+        let objects = stages.last().copied().unwrap_or_default();
+        let overlays = drift(self.with_live_programs(running.objects()).as_deref().unwrap_or(running.objects()));
+        let mut differences = inventory::differences(&overlays);
+
+        // An overlay that has moved into the values stays, unless a stage on the way lacks it.
+        if !differences.is_empty() {
+            let kept = Vec::from_iter(stages.iter().map(|objects| matching(objects)));
+            differences.retain(|name| !kept.iter().all(|names| names.contains(name)));
+        }
         // A sync that has failed half-way is no overlay.
         if let Some((sets, synced)) = &running.unsynced {
             let explained: BTreeSet<ObjectRef> =
@@ -182,7 +191,15 @@ impl Classifier<'_> {
                  and `postBuild` into `patches`, and merge another version of cpgen, connectors or queries apart from this change",
                 shortened(&differences)
             );
-            self.remarks.objections.push(Objection::new(RiskName::UNEXPECTED_STATE, text));
+            // The key of an acceptance is made from the sentence without the fields.
+            let mut objection = Objection::new(RiskName::UNEXPECTED_STATE, text);
+            let changed = overlays.outcomes.iter().filter(|outcome| differences.contains(&of_id(&outcome.id)));
+            let fields =
+                BTreeSet::from_iter(changed.flat_map(|outcome| &outcome.changes).map(|change| change.path.to_string()));
+            if !fields.is_empty() {
+                objection.text.push_str(&format!(". They differ in {}", shortened(&Vec::from_iter(fields))));
+            }
+            self.remarks.objections.push(objection);
         }
     }
 }

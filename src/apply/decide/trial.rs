@@ -87,7 +87,7 @@ pub fn mark(swap: &DiskSwap) -> Value {
 }
 
 pub fn has_used_static_volume(swap: &DiskSwap) -> bool {
-    swap.needs_trial && swap.claims.iter().all(|claim| claim["metadata"]["annotations"][TRIED] == checksum(swap))
+    !swap.claims.is_empty() && swap.claims.iter().all(|claim| claim["metadata"]["annotations"][TRIED] == checksum(swap))
 }
 
 pub fn objection() -> Objection {

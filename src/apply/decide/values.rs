@@ -20,6 +20,9 @@ impl Chooser<'_> {
         let origin = self.record().unfinished().and_then(|progress| progress.origin.as_ref()?.open());
         let start = origin.or_else(|| running::carried_side(self.inputs.snapshot, new).ok());
         self.course.acceptances = Acceptances::new(start.as_ref().map(|start| &start.tree), &new.tree);
+        if !self.record().edited_disks.is_empty() {
+            self.course.acceptances.renew(&RiskName::REPLACE_DISK);
+        }
     }
 
     /// Chooses the way to the values `new`.

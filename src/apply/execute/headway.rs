@@ -10,12 +10,11 @@ use serde_json::Value;
 
 use crate::apply::look::Connection;
 use crate::cluster::{Logs, at_once};
-use crate::observe::backlog::Backlog;
+use crate::observe::backlog::{Backlog, amount};
 use crate::observe::live::uid;
 use crate::observe::log::{loaded, recovered_segment};
 use crate::observe::rollout::pods_of;
 use crate::observe::{self, Fact, Observation, pod, roll};
-use crate::overview::bytes;
 
 /// Kafka loads its logs in several threads, each with lines of its own.
 const TAIL_LINES: usize = 50;
@@ -102,7 +101,7 @@ impl Headway {
         // A broker that answers late makes the gap larger, and so does a log that has just been loaded.
         let scope = partitions + observation.readings.values().filter_map(Fact::known).count();
         let estimate = self.gauge(format!("{} behind", uid(broker)), behind, scope, now)?;
-        (behind > 0).then(|| format!("{name} catches up, and is {} behind{estimate}", bytes(behind)))
+        (behind > 0).then(|| format!("{name} catches up, and is {} behind{estimate}", amount(behind)))
     }
 
     fn is_new(&mut self, source: &str, line: Option<&str>) -> bool {

@@ -4,15 +4,16 @@
 //! date with its own writes, so that the run can tell them from those of others, and deletes only the UIDs that it has there.
 //! It passes the gate again if the look has been delayed, and before it repeats a write.
 
+mod gates;
 mod headway;
 mod hopeless;
+mod parking;
 mod pods;
 mod preconditions;
-mod refill;
-mod replace;
 mod resize;
 mod roll;
-mod stall;
+mod room;
+mod throttle;
 mod trial;
 mod wait;
 
@@ -22,6 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use super::approval::Approval;
+use super::decide::rolling::Targets;
 use super::decide::{Decision, Step};
 use super::look::Snapshot;
 use super::look::fields::{LAST_APPLIED, Manifests, contains, has_manifest, prepared};
@@ -36,8 +38,9 @@ use crate::observe::history::Outcome;
 use crate::observe::live::{Job, Pvc};
 use crate::observe::roll::{hold, stopped};
 use crate::plan::overlay;
+use gates::RollGates;
+pub use parking::release_abandoned;
 use preconditions::Precondition;
-pub use replace::release_abandoned;
 use roll::Rolling;
 use wait::Waiter;
 
@@ -68,6 +71,8 @@ pub struct Executor<'e, 's, 'h> {
     orphaned: Vec<ObjectRef>,
     /// Empty once the StatefulSets have changed. Pods may be down then, so that these Jobs would never pass.
     preconditions: Vec<Precondition>,
+    /// The pods whose new volumes have been tried.
+    tried_pods: BTreeSet<String>,
 }
 
 impl<'e, 's, 'h> Executor<'e, 's, 'h> {
@@ -80,7 +85,8 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         expected: Snapshot,
         guard: &'e mut Guard<'e>,
     ) -> Executor<'e, 's, 'h> {
-        Executor { session, store, history, approval, expected, guard, orphaned: Vec::new(), preconditions: Vec::new() }
+        let (orphaned, preconditions, tried_pods) = Default::default();
+        Executor { session, store, history, approval, expected, guard, orphaned, preconditions, tried_pods }
     }
 
     pub fn run(&mut self, decision: &Decision) -> Result<()> {
@@ -163,12 +169,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             }
             Step::CheckPrecondition(job, objects) => self.check_precondition(job, objects, mode)?,
             Step::RunJob(job, objects) => self.run_job(job, objects, mode, waiter)?,
-            Step::RunAside(job, objects) => {
-                let names = references(&Vec::from_iter(objects));
-                waiter.until_gone(&self.delete(&names, Cascade::Background)?)?;
-                let verdict = self.run_job(job, objects, mode, waiter);
-                self.session.confirm_lock().and_then(|()| self.prune(&names)).and(verdict)?;
-            }
+            Step::RunAside(job, objects) => self.run_aside(job, objects, mode, waiter)?,
             Step::PatchPvcs(names, patch) => {
                 names.iter().try_for_each(|name| self.patch_pvc(name, patch))?;
                 waiter.for_pvcs(names)?;
@@ -188,9 +189,7 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
             Step::Roll { targets, job } => Rolling::new(waiter, self.approval, &decision.checks, targets)
                 .run(&mut RollGates { executor: self, job: job.as_deref(), decision, waiter })?,
             Step::TryDisks(swaps) => self.try_disks(swaps, mode, waiter)?,
-            Step::ReplaceDisks(swaps) => {
-                swaps.nodes.iter().try_for_each(|swap| self.replace_disks(swap, &swaps.refill, mode, waiter))?
-            }
+            Step::ReplicateRecord(objects) => self.replicate_record(objects, mode, waiter)?,
             Step::Release(sets) => {
                 self.apply(sets, mode, Gate::Objects)?;
                 // The patch of the hold still owns its annotation.
@@ -301,6 +300,13 @@ impl<'e, 's, 'h> Executor<'e, 's, 'h> {
         waiter.for_rollouts(std::slice::from_ref(job), self.seen_jobs(), true, &mut |_| Ok(None))
     }
 
+    fn run_aside(&mut self, job: &ObjectRef, objects: &[Value], mode: &ApplyMode, waiter: &Waiter) -> Result<()> {
+        let names = references(&Vec::from_iter(objects));
+        waiter.until_gone(&self.delete(&names, Cascade::Background)?)?;
+        let verdict = self.run_job(job, objects, mode, waiter);
+        self.session.confirm_lock().and_then(|()| self.prune(&names)).and(verdict)
+    }
+
     fn start_job(&mut self, job: &ObjectRef, objects: &[Value], mode: &ApplyMode, waiter: &Waiter) -> Result<()> {
         let job = std::slice::from_ref(job);
         let is_stale = self.session.begin_look();
@@ -370,24 +376,6 @@ fn waiter<'w>(session: &'w Session<'w>, way_back: Option<&'w str>) -> Waiter<'w>
     Waiter { lookout: hopeless::Lookout::new(session), session, way_back, has_noted_crashes: Cell::new(false) }
 }
 
-struct RollGates<'g, 'w, 'e, 's, 'h> {
-    executor: &'g mut Executor<'e, 's, 'h>,
-    job: Option<&'g Step>,
-    decision: &'g Decision,
-    waiter: &'g Waiter<'w>,
-}
-
-impl roll::Gates for RollGates<'_, '_, '_, '_, '_> {
-    fn run_job(&mut self) -> Result<bool> {
-        let Some(job) = self.job else { return Ok(false) };
-        self.executor.execute(job, self.decision, self.waiter).map(|()| true)
-    }
-
-    fn pass(&mut self, pods: &[&Value]) -> Result<()> {
-        self.executor.pass(Gate::Pods(pods))
-    }
-}
-
 /// True if a live Job needs no apply. The server would refuse one if admission now rewrote the immutable template otherwise.
 fn is_same_job(live: &Value, manifest: &Value) -> bool {
     runs_on_change(manifest) && !is_deleted(live) && contains(&live["metadata"], &manifest["metadata"])
@@ -443,7 +431,7 @@ fn gate(step: &Step) -> Option<Gate<'static>> {
         | Step::Mark(_)
         | Step::Roll { .. }
         | Step::TryDisks(_)
-        | Step::ReplaceDisks(_)
+        | Step::ReplicateRecord(_)
         | Step::Wait { .. }
         | Step::WaitUntilGone(_) => None,
     }
@@ -459,7 +447,7 @@ fn state_during(step: &Step) -> Option<String> {
             Some(format!("Kubernetes goes on with {}, but no later step will start", shortened(names)))
         }
         Step::Remove(names, Cascade::Background) => Some(format!("Kubernetes goes on deleting {}", shortened(names))),
-        Step::Roll { targets, .. } if !targets.sets().is_empty() => {
+        Step::Roll { targets: targets @ (Targets::Held(_) | Targets::Stuck(_)), .. } => {
             Some(format!("the roll of {} is held, so no further pod stops", shortened(targets.sets())))
         }
         Step::PatchPvcs(..) => Some("Kubernetes continues to expand the PVCs".to_owned()),

@@ -190,7 +190,7 @@ impl<'s> Stopper<'s> {
     /// as it would not hold Kubernetes' own rolling update: there, a refusal only causes another look, which shows a drain.
     fn evict(&mut self, pod: &Value, sight: &Sight) -> Result<Option<Try>> {
         let Session { cluster, console, .. } = self.session;
-        let (name, is_restart) = (pod::name(pod), matches!(self.targets, Targets::Pods(_)));
+        let (name, is_restart) = (pod::name(pod), self.targets.is_restart());
         let budgets = roll::budgets(&sight.observation);
         let budgets = budgets.known().map_or(&[][..], Vec::as_slice);
         if roll::is_never_evicted(pod, budgets) {

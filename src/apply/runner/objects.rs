@@ -80,9 +80,15 @@ fn annotations(runner: &ResolvedRunner, kind: &str, is_large: bool) -> Value {
     match runner.tool {
         SyncTool::Argocd => {
             annotations["argocd.argoproj.io/hook"] = "PreSync".into();
-            annotations["argocd.argoproj.io/hook-delete-policy"] = "BeforeHookCreation".into();
-            // The Job starts when its rights and its values are there.
-            annotations["argocd.argoproj.io/sync-wave"] = if kind == "Job" { "0" } else { "-1" }.into();
+            // The Job starts when its rights and its values are there. A retry that begins by deleting hooks would fail with the
+            // results of the try before, which Argo CD up to 3.5 keeps until it has a new one. So the first wave deletes nothing.
+            let (wave, deletion) = match kind {
+                "ServiceAccount" => ("-2", "HookFailed"),
+                "Job" => ("0", "BeforeHookCreation"),
+                _ => ("-1", "BeforeHookCreation"),
+            };
+            annotations["argocd.argoproj.io/hook-delete-policy"] = deletion.into();
+            annotations["argocd.argoproj.io/sync-wave"] = wave.into();
             if is_large {
                 // A client-side apply copies it into an annotation of at most 256 KiB.
                 annotations["argocd.argoproj.io/sync-options"] = "ServerSideApply=true".into();

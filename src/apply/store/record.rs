@@ -48,6 +48,9 @@ pub struct Record {
     /// The StatefulSets that the unfinished stage deletes and creates again, with what others have added to them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub recreated: Vec<Value>,
+    /// The disks of an unfinished replacement. Their PVCs may still differ from their templates.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub edited_disks: BTreeSet<EditedDisk>,
     /// The values of this record, if another program has applied others since.
     #[serde(skip)]
     pub overtaken_values: Option<Saved>,
@@ -88,6 +91,17 @@ pub struct Progress {
     pub command: String,
     /// True if that command takes `--rollback`. Versions up to 0.3 leave it out.
     pub has_undo: Option<bool>,
+}
+
+/// A claim template, and in what an edit has changed it.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
+#[serde(default, rename_all = "camelCase")]
+pub struct EditedDisk {
+    pub stateful_set: String,
+    pub disk: String,
+    pub has_other_class: bool,
+    /// The earlier size, if the edit has lowered it.
+    pub shrinks_from: Option<String>,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Deserialize, Serialize)]

@@ -12,7 +12,7 @@ use crate::change::SECTIONS;
 use crate::emit::report::DiffFormat;
 use crate::manifest::component_label;
 use crate::model::part::logging::RELOADED_LOG4J;
-use crate::plan::format::{Rollback, Stage};
+use crate::plan::format::{DiskChange, Rollback, Stage};
 use crate::plan::visible_lines;
 
 /// Removes the warning that nothing tells a server of a new file, if that is the logging which it rereads.
@@ -111,6 +111,9 @@ fn sections(review: &Review) -> Vec<Section> {
         };
         let advice = match stages {
             Stages::Refused(reason) => format!("There is no safe plan: {reason}."),
+            _ if review.has_runner && !review.is_unstaged && !deletions(review).is_empty() => {
+                "The runner carries them out once the values have a key for each PVC that goes.".to_owned()
+            }
             _ if review.has_runner && !review.is_unstaged => "The runner carries them out after the merge.".to_owned(),
             _ if review.has_runner => {
                 "The runner cannot plan them, because the old manifests carry no values. Add it in a change of its own."
@@ -133,6 +136,20 @@ fn sections(review: &Review) -> Vec<Section> {
             ..Section::default()
         });
     }
+    let deletions = deletions(review);
+    if !deletions.is_empty() {
+        let advice = match review.has_runner {
+            true => "The runner first stops, and `cpgen status` shows the keys to add to `accept`.",
+            false => "`cpgen apply` first asks for a key for each PVC.",
+        };
+        let title = format!("Warning: {} loses PVCs, and its nodes copy their data from each other", name(review));
+        sections.push(Section { title, items: deletions, advice: advice.to_owned(), ..Section::default() });
+    }
+    if !review.deleting_keys.is_empty() {
+        let title = format!("Warning: each of these keys lets the next run delete a PVC of {}", name(review));
+        let items = review.deleting_keys.iter().map(|(key, text)| format!("`{key}` {text}")).collect();
+        sections.push(Section { title, items, ..Section::default() });
+    }
     if !review.accepted.is_empty() {
         let items = review.accepted.iter().map(|(key, text)| format!("`{key}` {text}")).collect();
         sections.push(Section { title: format!("Accepted for {}", name(review)), items, ..Section::default() });
@@ -146,6 +163,19 @@ fn sections(review: &Review) -> Vec<Section> {
         sections.push(Section { title, advice, yaml: yaml.clone(), ..Section::default() });
     }
     sections
+}
+
+/// Returns a sentence for each disk whose PVCs the stages replace.
+fn deletions(review: &Review) -> Vec<String> {
+    let Some(Stages::Planned(plan)) = &review.stages else { return Vec::new() };
+    let sentence = |change: &DiskChange| {
+        let class = change.class.iter().map(|class| format!("the class `{class}`"));
+        let kept = Vec::from_iter(class.chain(change.size.iter().map(|size| format!("at most {size}"))));
+        let claims = Vec::from_iter(change.pods.iter().map(|pod| format!("{}-{pod}", change.disk)));
+        let (claims, condition) = (claims.join(", "), kept.join(" and "));
+        (!kept.is_empty()).then(|| format!("Each of these is deleted unless it has {condition}: {claims}"))
+    };
+    plan.stages.iter().flat_map(|stage| stage.edge.disk_changes()).filter_map(sentence).collect()
 }
 
 fn name(review: &Review) -> String {
@@ -168,6 +198,9 @@ fn json(review: &Review) -> Value {
         Some(Stages::Refused(reason)) => (Vec::new(), Some(visible(reason))),
         Some(Stages::Unknown) | None => (Vec::new(), None),
     };
+    let keys = |all: &[(String, String)]| {
+        Value::from_iter(all.iter().map(|(key, text)| json!({ "key": visible(key), "message": visible(text) })))
+    };
     json!({
         "namespace": visible(&review.platform.namespace),
         "name": visible(&review.platform.name),
@@ -175,7 +208,9 @@ fn json(review: &Review) -> Value {
         "stages": stages,
         "noPlan": refusal,
         "runner": review.has_runner,
-        "accepted": review.accepted.iter().map(|(key, text)| json!({ "key": key, "message": visible(text) })).collect::<Vec<_>>(),
+        "accepted": keys(&review.accepted),
+        "replacedDisks": Vec::from_iter(deletions(review).iter().map(|sentence| visible(sentence).to_string())),
+        "deletingKeys": keys(&review.deleting_keys),
         "toAccept": review.to_accept.as_ref().map(|(_, yaml)| visible_lines(yaml)),
     })
 }

@@ -8,7 +8,8 @@ use kube_verdict::verdict::Exceptions;
 
 use super::origin::{Origins, PlatformId, Rendered};
 use crate::apply::decide::{Change, Sides, Stages, review};
-use crate::change::accept::{Acceptances, Objection};
+use crate::change::accept::{Acceptances, Objection, SECTION, is_key_for};
+use crate::change::risks::RiskName;
 use crate::change::summary;
 use crate::plan::{Request, Side};
 use crate::render::Templates;
@@ -28,6 +29,8 @@ pub struct Review {
     pub loses_claims: bool,
     /// The key and the text of each risk that the values accept.
     pub accepted: Vec<(String, String)>,
+    /// The new keys that each let a run delete one PVC, with their text.
+    pub deleting_keys: Vec<(String, String)>,
     /// The platform whose values can accept the other risks, and the YAML for that.
     pub to_accept: Option<(PlatformId, String)>,
 }
@@ -48,18 +51,33 @@ impl Reviewer<'_> {
         let (mut reviews, mut unused) = (Vec::new(), BTreeSet::new());
         for (platform, mut part) in split(diff) {
             let is_changed = part.outcomes.iter().any(|outcome| outcome.status != Status::Unchanged);
-            if is_changed || !part.risks.is_empty() {
-                reviews.push(self.platform(platform, &mut part, &mut unused));
+            let deleting_keys = self.deleting_keys(&platform);
+            if is_changed || !part.risks.is_empty() || !deleting_keys.is_empty() {
+                let review = self.platform(platform, &mut part, &mut unused);
+                let is_for_claim = |(key, _): &(String, String)| review.accepted.iter().all(|(other, _)| other != key);
+                reviews
+                    .push(Review { deleting_keys: deleting_keys.into_iter().filter(is_for_claim).collect(), ..review });
             }
             diff.outcomes.extend(part.outcomes);
             diff.risks.extend(part.risks);
             diff.claims.extend(part.claims);
         }
         diff.outcomes.sort_by_key(|outcome| positions[&outcome.id]);
-        for (key, _) in reviews.iter().flat_map(|review| &review.accepted) {
+        for (key, _) in reviews.iter().flat_map(|review| review.accepted.iter().chain(&review.deleting_keys)) {
             unused.remove(key);
         }
         (reviews, unused)
+    }
+
+    /// Returns the keys for `replace-disk` that the change adds. Only the cluster knows their PVCs.
+    fn deleting_keys(&self, platform: &PlatformId) -> Vec<(String, String)> {
+        let open = |origins: &Origins| origins.get(platform).and_then(Rendered::open);
+        let Some(new) = open(self.new).filter(|new| new.tree.get(&[SECTION]).is_some()) else { return Vec::new() };
+        let acceptances = Acceptances::new(open(self.old).as_ref().map(|old| &old.tree), &new.tree);
+
+        let text = |key: &str| Some(new.tree.get(&[SECTION, key])?.to_json().as_str()?.to_owned());
+        let keys = acceptances.added().filter(|key| is_key_for(key, &RiskName::REPLACE_DISK));
+        keys.map(|key| (key.clone(), text(key).unwrap_or_default())).collect()
     }
 
     fn platform(&self, platform: PlatformId, diff: &mut Diff, added_keys: &mut BTreeSet<String>) -> Review {
@@ -95,6 +113,7 @@ impl Reviewer<'_> {
             is_unstaged: judged.is_unstaged,
             loses_claims: judged.loses_claims,
             accepted: judged.accepted.into_iter().map(|one| (acceptances.key(&one), one.text)).collect(),
+            deleting_keys: Vec::new(),
             to_accept: home.cloned().zip(lines),
             platform,
         }

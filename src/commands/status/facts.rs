@@ -115,12 +115,14 @@ fn moves(kafka: &Kafka) -> String {
 
 fn clients(traffic: &Traffic) -> Vec<(&'static str, String)> {
     let (written, read) = (bytes(traffic.bytes_in_per_second), bytes(traffic.bytes_out_per_second));
-    let errors = traffic
-        .errors
-        .iter()
-        .filter(|error| !error.is_normal)
-        .fold(0, |sum: u64, error| sum.saturating_add(error.count));
-    let (errors, logins) = (counted(errors, "error"), counted(traffic.failed_logins, "failed login"));
+    let abnormal = traffic.errors.iter().filter(|error| !error.is_normal);
+    let all_errors = abnormal.fold(0, |sum: u64, error| sum.saturating_add(error.count));
+    let mut errors = counted(traffic.reported_errors, "error");
+    if let retried @ 1.. = all_errors.saturating_sub(traffic.reported_errors) {
+        errors.push_str(&format!("; {} to retry", counted(retried, "request")));
+    }
+
+    let logins = counted(traffic.failed_logins, "failed login");
     let mut lines = vec![
         ("traffic", format!("in {written}/s and {}/s; out {read}/s", counted(traffic.records_in_per_second, "record"))),
         ("last minute", format!("{errors}; {logins}; {} throttled", counted(traffic.throttled_clients, "client"))),

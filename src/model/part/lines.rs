@@ -58,6 +58,8 @@ pub(crate) enum Feature {
     ShareGroups,
     /// The class that validates tokens can be chosen.
     JwtValidators,
+    /// `kafka-features` can make a static quorum dynamic.
+    QuorumUpgrade,
     /// Controllers join a quorum by themselves.
     JoiningControllers,
     /// Schema Registry validates the names and defaults of new Avro schemas.
@@ -119,7 +121,7 @@ pub(crate) const LINES: &[Line] = &[
             NewestMetadataVersion,
         ],
     ),
-    kraft("8.1.0", 27, &[(2, 3), (2, 4)], &[ShareGroups, JwtValidators]),
+    kraft("8.1.0", 27, &[(2, 3), (2, 4)], &[ShareGroups, JwtValidators, QuorumUpgrade]),
     kraft("8.2.1", 29, &[(2, 5)], &[JoiningControllers, StrictAvro]),
     kraft("8.3.2", 30, &[(2, 6)], &[]),
     kraft("8.4.1", 33, &[], &[OneWayDisks]),

@@ -55,6 +55,11 @@ impl PlatformVersion {
         self.has(Feature::JoiningControllers)
     }
 
+    /// True if the quorum may have become dynamic, although an empty controller cannot join it (8.1).
+    pub(crate) fn may_lose_votes(&self) -> bool {
+        self.has(Feature::QuorumUpgrade) && !self.has_joining_controllers()
+    }
+
     /// True if a controller whose registration times out never tries again (8.2.0, with Kafka 4.2.0).
     pub(crate) fn loses_controller_registrations(&self) -> bool {
         numbers(&self.0) == Some((8, 2, 0))

@@ -53,8 +53,8 @@ panels:
     unit: reqps
     top: 10
     queries:
-      all: sum(rate(kafka_network_requestmetrics_errorspersec{${KAFKA},${CLIENT_ERRORS}}[$__rate_interval])) or vector(0)
-      "{{request}}: {{error}}": sum by (request, error) (rate(kafka_network_requestmetrics_errorspersec{${KAFKA},${CLIENT_ERRORS}}[$__rate_interval]))
+      all: sum(rate(kafka_network_requestmetrics_errorspersec{${KAFKA},${CLIENT_ERRORS}}[$__rate_interval]) unless kafka_network_requestmetrics_errorspersec{${KAFKA},${FALLBACK}}) or vector(0)
+      "{{request}}: {{error}}": sum by (request, error) (rate(kafka_network_requestmetrics_errorspersec{${KAFKA},${CLIENT_ERRORS}}[$__rate_interval]) unless kafka_network_requestmetrics_errorspersec{${KAFKA},${FALLBACK}})
   - graph: Delay by quotas (p99.9)
     unit: ms
     alert: KafkaClientsThrottled

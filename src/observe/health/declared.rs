@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::kafka::Kafka;
-use super::{Findings, Kind, Problem, drift};
+use super::{Findings, Kind, Problem, drift, tls};
 use crate::observe::limits::TRANSACTION_SECONDS;
 use crate::observe::read::watcher::{Found, Inspection};
 use crate::observe::roll::state_topics;
@@ -133,6 +133,7 @@ fn worded(observation: &Observation, found: &Found, inspection: &Inspection) -> 
             let fix = &format!("Compact it instead: `{command}`. Records that have expired are lost.");
             (true, finding("holds state, but deletes old records").fix(fix).next(of_topic()))
         }
+        Kind::CertificateUntrusted => (true, tls::unverifiable(observation, text)),
         Kind::DenyAcl => {
             let fix = "A Deny wins over every Allow. Unless it is intended, remove it with `kafka-acls --remove`.";
             let list = tool(observation, "kafka-acls", &format!("--list --principal {}", shell_word(name)));

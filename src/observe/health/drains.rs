@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{Findings, Kind, Problem, listed};
+use super::{Findings, Kind, Problem, listed, rolls};
 use crate::observe::source::span;
 use crate::observe::{Observation, pod, roll};
 use crate::roller::{Platform, Verdict, Waivers, may_stop};
@@ -33,7 +33,13 @@ pub fn judge(observation: &Observation, platform: &Platform, findings: &mut Find
         }
         let (name, reason) = (pod::name(budget), ready.iter().find_map(|node| need(*node, platform)));
         let is_closed = budget["status"]["disruptionsAllowed"] == 0;
+        let is_rolled = |node: &usize| {
+            let mut pods = observation.servers().filter(|pod| pod::name(pod) == platform.nodes[*node].name);
+            pods.all(|pod| rolls::is_rolled(observation, pod)) && observation.lock_holder().is_some()
+        };
         let warning = match reason {
+            // Each roll spends the budget.
+            _ if !unready.is_empty() && unready.iter().all(is_rolled) => continue,
             _ if is_closed && !unready.is_empty() && !ready.is_empty() => {
                 let names = Vec::from_iter(unready.iter().map(|node| platform.nodes[*node].name.clone()));
                 let harm = reason.map(|reason| format!("; {reason}")).unwrap_or_default();

@@ -9,7 +9,8 @@ use super::kafka::LOG_SIZE;
 use super::{Findings, Kind, Problem, Remedy};
 use crate::observe::pod::Disk;
 use crate::observe::{Observation, pod, roll};
-use crate::roller::{Erasure, Partition, Platform, Replacement, Verdict, Waivers, may_erase, may_stop};
+use crate::roller::replacement::WAIVERS;
+use crate::roller::{Erasure, Partition, Platform, Replacement, Verdict, may_erase, may_stop};
 
 pub const REPLACE: &str = "replace the disk, because the other nodes have all its data now";
 /// How the scheduler's versions say that a Kubernetes node fits, except that it cannot attach a volume.
@@ -87,9 +88,7 @@ pub fn with_replacement(
     let logs = reading.iter().flat_map(|reading| reading.samples(LOG_SIZE));
     let kept = BTreeSet::from_iter(logs.map(|log| format!("{}-{}", log.label("topic"), log.label("partition"))));
     let is_erased = |partition: &Partition| !(kept.contains(&partition.name) && partition.in_sync.contains(&node));
-    // Losing the PVCs is the purpose.
-    let waivers = Waivers { hazard: &|hazard| !hazard.danger.is_at_start(), ..Waivers::NONE };
-    let obstacle = match (may_erase(node, &is_erased, &platform), may_stop(&[node], &platform, waivers)) {
+    let obstacle = match (may_erase(node, &is_erased, &platform), may_stop(&[node], &platform, WAIVERS)) {
         (Erasure::Loses(partitions), _) => {
             let more = if partitions.len() > MOST_NAMES { ", ..." } else { "" };
             let names = partitions[..partitions.len().min(MOST_NAMES)].join(", ");
@@ -120,7 +119,7 @@ fn with_steps(
         disks.iter().filter_map(|disk| Some((disk.name, disk.claim?))).unzip();
     if claims.is_empty() {
         problem.also(&format!("{REPLACE}: {restart}."))
-    } else if Replacement::of(node, platform).obstacle_before_stop(platform).is_none() {
+    } else if Replacement::of(node, platform).check_before_stop(platform).is_ok() {
         problem.remedy(
             observation,
             Remedy::ReplaceDisks { pod: pod.clone(), disks: names.into_iter().map(str::to_owned).collect() },

@@ -136,7 +136,7 @@ pub fn of(observation: &Observation, platform: &Platform, findings: &mut Finding
             let problem = Problem::new(
                 Kind::BrokerFenced,
                 "brokers",
-                format!("{ready} are Ready, but the controller hears from {active}"),
+                format!("{ready} run, but the controller hears from {active}"),
             );
             findings.problem(problem.runbook("KafkaBrokerFenced"));
         }

@@ -64,6 +64,7 @@ pub enum Kind {
     BrokerState,
     BrokerFenced,
     NoRack,
+    SharedRack,
     OfflinePartitions,
     UnderMinIsr,
     UnderReplicated,

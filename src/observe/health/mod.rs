@@ -20,7 +20,7 @@ pub(super) mod network;
 mod open_files;
 mod pods;
 pub mod quorum;
-mod racks;
+pub mod racks;
 pub mod remedy;
 pub(super) mod replicas;
 mod rolls;
@@ -187,6 +187,7 @@ pub fn diagnose(observation: &Observation) -> Health {
         tls::judge(observation, around, findings.of(Layer::Nodes).seen_in(files()));
         drains::judge(observation, platform, findings.of(Layer::Partitions).seen_in(objects()));
         racks::judge(observation, around, findings.of(Layer::Partitions).seen_in(objects()));
+        racks::shared(observation, around, platform, &mut findings);
         declared::judge(observation, &around.inspections, findings.of(Layer::Content));
         findings.seen_in(declared::source_of_settings(observation));
         kafka.iter().for_each(|kafka| declared::throttles(observation, kafka, has_running_job, &mut findings));

@@ -25,6 +25,7 @@ const SOON_SECONDS: i64 = 600;
 pub fn judge(observation: &Observation, findings: &mut Findings) {
     for pod in observation.servers() {
         note_restart(observation, pod, findings.of(Layer::Clients));
+        note_parking(observation, pod, findings.of(Layer::Nodes));
         let problem = match pod::is_ready(pod) {
             true if observation.is_up(pod) => continue,
             true => rolls::silent(observation, pod, "Ready, but does not answer"),
@@ -42,12 +43,27 @@ pub fn judge(observation: &Observation, findings: &mut Findings) {
     }
 }
 
+/// Warns of a running pod on which a killed run has left the finalizer.
+fn note_parking(observation: &Observation, pod: &Value, findings: &mut Findings) {
+    if roll::parking::is_parked(pod) && !pod::is_stopping(pod) && observation.lock_holder().is_none() {
+        let (namespace, name) = (&observation.namespace, pod::name(pod));
+        let release = roll::parking::release_command(namespace, name);
+        let warning = Problem::new(Kind::Finalizer, name, "would not be replaced after its next stop")
+            .cause("a run that was to replace its disk has left a finalizer")
+            .fix(&format!("Repeat that run, or release the pod: {release}"));
+        findings.warning(warning.next(format!("kubectl -n {namespace} describe pod {name}")));
+    }
+}
+
 /// Adds the advice that depends on more than the cause: to replace a disk, or to undo a change.
 fn with_way_out(observation: &Observation, pod: &Value, problem: Problem, findings: &mut Findings) -> Problem {
     let problem = match problem.kind {
         _ if roll::parking::is_parked(pod) && pod::is_stopping(pod) => {
             let fix = "cpgen keeps its successor back to replace a disk. If that run has ended, repeat it, or release the pod.";
             return problem.fix(fix).next(roll::parking::release_command(&observation.namespace, pod::name(pod)));
+        }
+        Kind::Stopping | Kind::NotReady if rolls::is_rolled(observation, pod) => {
+            return problem.fix("A run of cpgen rolls it, and stops no other pod that Kafka needs. Wait for its end.");
         }
         Kind::Stopping => return problem.also(&drains::end_of_hook(observation, pod).unwrap_or_default()),
         Kind::Waiting | Kind::LogRecovery | Kind::Finalizer => return problem,

@@ -6,7 +6,7 @@ use super::workloads::describe;
 use super::{Findings, Kind, Problem, Remedy, runs};
 use crate::observe::cause::Trouble;
 use crate::observe::live::Workload;
-use crate::observe::roll::{self, hold};
+use crate::observe::roll::{self, hold, stopped};
 use crate::observe::source::Source;
 use crate::observe::{Fact, Observation, Stall, pod};
 use crate::roller::{Verdict, Waivers, may_stop};
@@ -26,6 +26,12 @@ pub fn held(observation: &Observation, findings: &mut Findings) {
         let warning = Problem::new(Kind::HeldRoll, pod::name(set), text).cause(&cause).next(describe(observation, set));
         findings.warning(runs::resumed(observation, warning, findings).remedy(observation, Remedy::Revert));
     }
+}
+
+/// True if the run that has the lock has stopped this node, and waits for its return.
+pub fn is_rolled(observation: &Observation, node: &Value) -> bool {
+    let is_noted = |set: &Value| stopped::of_set(set).contains_key(pod::name(node));
+    observation.lock_holder().is_some() && observation.workloads().any(is_noted)
 }
 
 /// True if a node has been deleted, and has not even closed its port for metrics.

@@ -85,6 +85,17 @@ fn untrusted(observation: &Observation, contents: &BTreeMap<&String, &Vec<Certif
     }
 }
 
+/// Returns the problem of brokers whose certificate the watcher cannot verify. No stranger can cause that.
+pub(super) fn unverifiable(observation: &Observation, cause: &str) -> Problem {
+    let keys = BTreeSet::from_iter(observation.brokers().flat_map(pod::chains).map(|(_, key)| key));
+    let keys = Vec::from_iter(keys);
+    let subject = if keys.is_empty() { "brokers".to_owned() } else { listed(&keys) };
+    let problem = Problem::new(Kind::CertificateUntrusted, &subject, "new clients cannot verify the certificate")
+        .cause(cause)
+        .fix("Put the old certificate back, or add the missing intermediate CA to it. A new CA needs a plan.");
+    keys.first().into_iter().fold(problem, |problem, key| problem.next(describe(observation, key)))
+}
+
 /// Iterates over the workloads whose next pods mount a certificate.
 fn mounting<'o>(observation: &'o Observation, key: &str) -> impl Iterator<Item = &'o Value> {
     observation.workloads().filter(move |workload| pod::certificates(template(workload)).contains_key(key))

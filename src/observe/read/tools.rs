@@ -128,15 +128,38 @@ pub(crate) fn elect_leaders(kubectl: &dyn Kubectl, sight: &Sight) -> Fact<bool> 
     run(kubectl, observation, &election, |_| Fact::Known(true))
 }
 
-/// Returns what the files on a disk take. `df` would count the whole file system, which local volumes can share.
-pub(crate) fn used_bytes(kubectl: &dyn Kubectl, sight: &Sight, node: &Value, path: &str) -> Fact<u64> {
+/// What the files on a disk take.
+pub(crate) struct DiskUsage {
+    pub bytes: u64,
+    /// The bytes of its folders, by their last name. A replica has the name of its partition.
+    pub folders: HashMap<String, u64>,
+}
+
+/// Measures a disk with `du`. `df` would count the whole file system, which local volumes can share.
+pub(crate) fn disk_usage(kubectl: &dyn Kubectl, sight: &Sight, node: &Value, path: &str) -> Fact<DiskUsage> {
     // du also fails if Kafka deletes a segment meanwhile.
     const SCRIPT: &str = r#""$@" || "$@" || "$@""#;
-    match exec(kubectl, &sight.observation, node, SCRIPT, &["du", "-sB1", "--exclude=lost+found", path]) {
-        Fact::Known(output) => {
-            let total = output.lines().last().and_then(|line| line.split_whitespace().next()?.parse().ok());
-            total.map_or_else(|| Fact::failed("the output of du is not understood"), Fact::Known)
-        }
-        Fact::Unknown(reason) => Fact::Unknown(reason),
+    let command = ["du", "-B1", "--max-depth=3", "--exclude=lost+found", path];
+    let output = match exec(kubectl, &sight.observation, node, SCRIPT, &command) {
+        Fact::Known(output) => output,
+        Fact::Unknown(reason) => return Fact::Unknown(reason),
+    };
+
+    let entry = |line: &str| {
+        let (bytes, folder) = line.split_once('\t')?;
+        Some((folder.rsplit('/').next()?.to_owned(), bytes.parse::<u64>().ok()?))
+    };
+    match output.lines().last().and_then(entry) {
+        Some((_, bytes)) => Fact::Known(DiskUsage { bytes, folders: output.lines().filter_map(entry).collect() }),
+        None => Fact::failed("the output of du is not understood"),
     }
+}
+
+/// Returns whether the quorum has `kraft.version` 1 or more. Before Kafka 4.2, no metric has that level.
+pub(crate) fn has_dynamic_quorum(kubectl: &dyn Kubectl, sight: &Sight) -> Fact<bool> {
+    run(kubectl, &sight.observation, &["kafka-features", "--command-config", "describe"], |output| {
+        let line = output.lines().find(|line| line.split_whitespace().any(|word| word == "kraft.version"));
+        let level = line.and_then(|line| line.split_once("FinalizedVersionLevel:")?.1.split_whitespace().next());
+        level.map_or_else(|| Fact::failed("kafka-features names no kraft.version"), |level| Fact::Known(level != "0"))
+    })
 }

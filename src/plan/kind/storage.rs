@@ -85,6 +85,8 @@ pub(in crate::plan) fn grow(draft: &mut Draft) -> Result<(), Findings> {
     draft.push(Step { back, ..Step::new("storage", "Change the PVCs", GROW) }, next)
 }
 
+pub(crate) const REPLACING_STAGE: &str = "replace-disks";
+
 const REPLACE: &str = "Each StatefulSet is created again with the new template. A node whose PVC has another class or is too large then \
                        stops, loses that PVC, and copies its data from the others, one node at a time. Each such PVC needs its own acceptance.";
 
@@ -96,6 +98,8 @@ pub(in crate::plan) fn replace(draft: &mut Draft) -> Result<(), Findings> {
         return Ok(());
     }
     edits.iter().for_each(|edit| next.take(&edit.path, &target.side));
+    take_replicas(&now, &target, &mut next);
+
     let is_edited = |offer: &Offer| edits.iter().any(|edit| edit.path == offer.pool.path(&["storage", offer.disk]));
     let offers = Vec::from_iter(offers(&now, &target).into_iter().filter(is_edited));
     let about = String::from_iter(offers.iter().map(|offer| format!(" To keep all replicas, {}.", offer.advice)));
@@ -116,9 +120,31 @@ pub(in crate::plan) fn replace(draft: &mut Draft) -> Result<(), Findings> {
         actions: Actions::Replacing(offers.collect()),
         risks: risks.collect(),
         back: Back::Edges(Way { note, replaces_pvcs: true, ..Way::default() }),
-        ..Step::new("replace-disks", "Replace disks", format!("{REPLACE}{about}"))
+        ..Step::new(REPLACING_STAGE, "Replace disks", format!("{REPLACE}{about}"))
     };
     draft.push(step, next)
+}
+
+/// Gives topics the higher replication factors of `target`, because a disk is replaced only if each partition can spare a replica.
+fn take_replicas(now: &State, target: &State, next: &mut Side) {
+    let brokers = now.platform.cluster.brokers().count() as u64;
+    let replicas = |side: &Side, path: &[&str]| side.tree.get(&below(path, &["replicas"]))?.to_json().as_u64();
+    let of_teams = now.side.keys(&["teams"]).into_iter().map(|team| vec!["teams", team, "topics"]);
+
+    for section in std::iter::once(vec!["topics"]).chain(of_teams) {
+        for topic in target.side.keys(&section) {
+            let path = below(&section, &[topic]);
+            let wanted = replicas(&target.side, &path);
+            let is_absent =
+                |side: &Side| side.tree.get(&below(&path, &["state"])).is_some_and(|state| state.to_json() == "absent");
+            if wanted <= replicas(&now.side, &path) || wanted > Some(brokers) || is_absent(&target.side) {
+                continue;
+            }
+            // An entry without its `config` would reset the properties of a topic that exists.
+            let is_declared = now.side.tree.get(&path).is_some() && !is_absent(&now.side);
+            next.take(&if is_declared { below(&path, &["replicas"]) } else { path }, &target.side);
+        }
+    }
 }
 
 /// Returns the objects of the Job that throttles the copy to an empty disk, at the rate of `target`.

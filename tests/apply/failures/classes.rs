@@ -7,17 +7,17 @@ use crate::apply::syncing::{Site, acceptance};
 use crate::support::memory::End;
 use crate::support::platform::at;
 
-const BROKERS: &str = "kafka.storage.disk0";
-const VOTERS: &str = "kraft.storage.metadata";
+pub const BROKERS: &str = "kafka.storage.disk0";
+pub const VOTERS: &str = "kraft.storage.metadata";
 
 /// Writes the values `name`, which are those of `base` with an edit.
-fn amend(lab: &Lab, name: &str, base: &str, edit: &Value) {
+pub fn amend(lab: &Lab, name: &str, base: &str, edit: &Value) {
     let old: Value = lab.folder.read(&format!("{base}.yaml")).parse().unwrap();
     lab.folder.write(&format!("{name}.yaml"), merged(&old, edit).to_string());
 }
 
 /// Returns a platform with 20Gi of the class `standard`. `new.yaml` has the edit.
-fn edited(layout: Layout, shape: Shape, disk: &str, edit: Value) -> (Lab, World) {
+pub fn edited(layout: Layout, shape: Shape, disk: &str, edit: Value) -> (Lab, World) {
     let (lab, world) = platform_with(layout, shape, &at(disk, json!({ "class": "standard", "size": "20Gi" })));
     amend(&lab, "new", "old", &at(disk, edit));
     (lab, world)
@@ -28,12 +28,12 @@ fn fast() -> Value {
 }
 
 #[track_caller]
-fn with_keys(lab: &Lab, world: &mut World, line: &str) -> String {
+pub fn with_keys(lab: &Lab, world: &mut World, line: &str) -> String {
     let outcome = lab.ends(world, &format!("{line} --accept replace-disk"), 1, &["risk[replace-disk]: pvc/"]);
     format!("{line} --accept {}", wanted(&outcome.said).unwrap())
 }
 
-fn all_three(stems: &str) -> String {
+pub fn all_three(stems: &str) -> String {
     Vec::from_iter((0..3).flat_map(|ordinal| stems.split(' ').map(move |stem| format!("{stem}-{ordinal}")))).join(" ")
 }
 
@@ -60,8 +60,8 @@ fn each_node_gets_its_new_disk_once() {
             let said = lab.ends(&mut world, &line, 0, &[]).said;
             assert_erased(&mut world, &all_three(stems), &said);
             lab.assert_complete(&world, "new", &said);
-            // A trial for each node, and a throttle for each broker.
-            assert_eq!(world.jobs_started - jobs_before, if disk == BROKERS { 6 } else { 3 }, "{said}");
+            // A trial for each node, a throttle for each broker, and one Job that creates the topic of the throttle.
+            assert_eq!(world.jobs_started - jobs_before, if disk == BROKERS { 7 } else { 3 }, "{said}");
         }
     }
 }

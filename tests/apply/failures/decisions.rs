@@ -82,7 +82,7 @@ fn unsafe_permits(platform: &Platform, truth: &Truth, is_blind: bool) -> Vec<Str
         let harm = truth.harms.iter().find(|(_, harm)| !is_excused(*harm, is_blind));
         complaints.extend(harm.map(|(_, harm)| format!("{harm:?}: {:?} may stop", truth.stopped)));
     }
-    let may_replace = |node: &&usize| Replacement::of(**node, platform).obstacle_before_stop(platform).is_none();
+    let may_replace = |node: &&usize| Replacement::of(**node, platform).check_before_stop(platform).is_ok();
     for node in pods(platform).iter().filter(may_replace) {
         let harm = [truth.harms_of_stop(server(node)), truth.harms_of_erasure(server(node))].concat().pop();
         complaints.extend(harm.map(|harm| format!("{harm:?} by a new disk: {}", platform.nodes[*node].name)));

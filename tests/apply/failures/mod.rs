@@ -6,6 +6,7 @@
 mod classes;
 mod commands;
 mod decisions;
+mod new_disks;
 mod recorded;
 mod replacing;
 mod stories;

@@ -18,7 +18,7 @@ const NODES: [(Layout, &str, &str); 5] = [
 
 /// Returns the command with the keys that it asks for.
 #[track_caller]
-fn accepted(lab: &Lab, world: &mut World, words: &str) -> String {
+pub fn accepted(lab: &Lab, world: &mut World, words: &str) -> String {
     let outcome =
         lab.ends(world, &format!("restart {words} --accept replace-disk,delete-pvc"), 1, &["risk[replace-disk]"]);
     assert_eq!(outcome.writes, 0);
@@ -31,7 +31,21 @@ pub fn assert_erased(world: &mut World, claims: &str, said: &str) {
     world.settle();
     assert!(world.of_kind("Pod").all(|pod| text(pod, "/metadata/finalizers/0").is_empty()), "{said}");
     let truth = world.truth();
-    assert_eq!((&*truth.erased.join(" "), &truth.harms[..]), (claims, &[][..]), "{said}");
+    let (mut erased, mut expected) = (truth.erased.clone(), Vec::from_iter(claims.split_whitespace()));
+    // The roll chooses the order of the nodes. That of a node's PVCs is fixed.
+    erased.sort_by_key(|claim| claim.chars().last());
+    expected.sort_by_key(|claim| claim.chars().last());
+    assert_eq!((erased.join(" "), &truth.harms[..]), (expected.join(" "), &[][..]), "{said}");
+}
+
+/// Returns the number of the write with which a run brings something about.
+pub fn writes_until(lab: &Lab, start: &World, line: &str, has_happened: fn(&mut World) -> bool) -> usize {
+    let is_after = |writes: &usize| {
+        let mut world = start.clone();
+        lab.run(&mut world, line, End::AfterWrites(*writes));
+        has_happened(&mut world)
+    };
+    Vec::from_iter(0..128).partition_point(|writes| *writes == 0 || !is_after(writes))
 }
 
 #[test]
@@ -64,7 +78,8 @@ fn ctrl_c_and_any_other_run_let_the_node_start_on_its_old_disk() {
     let said = lab.interrupt(&mut world, &line, "  stopping orders-kafka-0");
     assert_erased(&mut world, "", &said);
 
-    lab.run(&mut start, &line, End::AfterWrites(2));
+    let stop = writes_until(&lab, &start, &line, |world| !world.truth().stopped.is_empty());
+    lab.run(&mut start, &line, End::AfterWrites(stop));
     start.settle();
     start.objects.retain(|name, _| name.kind != "lease");
     assert_eq!(lab.ends(&mut start, "-f old.yaml --dry-run", 0, &["orders-kafka-0"]).writes, 0);
@@ -166,7 +181,8 @@ fn a_refusal_names_its_cause_and_stops_no_pod() {
 fn no_pvc_goes_on_the_strength_of_a_late_look() {
     let (lab, mut start) = platform(Layout::Separate, Shape::Usual);
     let line = accepted(&lab, &mut start, NODES[0].1);
-    let moments = lab.run(&mut start.clone(), &line, End::AfterWrites(3)).moments;
+    let writes = writes_until(&lab, &start, &line, |world| !world.truth().erased.is_empty());
+    let moments = lab.run(&mut start.clone(), &line, End::AfterWrites(writes)).moments;
     let deletion = moments.iter().rposition(|moment| *moment == Moment::Write).unwrap();
     let command = lab.command(&format!("{line} --yes"));
     // The last two calls before it confirm the lock and read the pod. Without a delay, no run could see the failure.
@@ -205,4 +221,89 @@ fn a_broker_that_may_recover_its_logs_keeps_its_disk_until_it_crashes() {
     let crash = Event::Edit(|world| world.fail(&[(0, Crashing)]));
     let said = world.run_disturbed(&lab.command(&format!("{line} --yes")), waited.moments.len() / 2, crash).said;
     assert_erased(&mut world, NODES[0].2, &said);
+}
+
+#[test]
+fn a_node_that_serves_keeps_its_disk_unless_a_trial_gets_a_new_one() {
+    let (lab, mut world) = platform(Layout::Separate, Shape::Usual);
+    let line = accepted(&lab, &mut world, NODES[0].1);
+    world.failing = Some("volume-trial");
+    let said = lab.ends(&mut world, &line, 1, &["the trial of its new volume"]).said;
+    assert!(world.truth().stopped.is_empty(), "{said}");
+
+    world.fail(&[(0, Crashing)]);
+    let said = lab.ends(&mut world, &line, 0, &[]).said;
+    assert_erased(&mut world, NODES[0].2, &said);
+}
+
+#[test]
+fn no_finalizer_stays_on_a_running_pod_while_a_budget_refuses() {
+    let (lab, mut world) = platform(Layout::Separate, Shape::Usual);
+    let line = accepted(&lab, &mut world, NODES[0].1);
+    world.is_budget_spent = true;
+    let is_parked_after = |writes: usize| {
+        let mut killed = world.clone();
+        lab.run(&mut killed, &line, End::AfterWrites(writes));
+        killed.of_kind("Pod").any(|pod| pod["metadata"]["finalizers"][0].is_string())
+    };
+
+    // The refused eviction may count as a write.
+    let parking = (1..60).find(|writes| is_parked_after(*writes)).unwrap();
+    assert!(!is_parked_after(parking + 1) || !is_parked_after(parking + 2));
+}
+
+#[test]
+fn each_disk_of_a_broker_needs_room_for_its_share_by_count() {
+    let disks = json!({ "kafka": { "storage": { "disk0": { "size": "1Ti" }, "disk1": { "size": "100Gi" } } } });
+    let (lab, mut start) = platform_with(Layout::Separate, Shape::Usual, &disks);
+    let line = accepted(&lab, &mut start, "orders-kafka-0 --replace-disk=disk0");
+    start.truth().placements = vec![("large", "disk0", 60 << 30), ("small", "disk1", 1 << 30)];
+    (0..9).for_each(|_| start.truth().add_partition("large", &[0, 1, 2], 2));
+
+    // With twenty partitions on disk1, Kafka puts all thirteen back on disk0.
+    for (on_second_disk, code, text) in [(2, 1, "disk1 could get 362Gi"), (20, 0, "has all its data back")] {
+        let mut world = start.clone();
+        (0..on_second_disk).for_each(|_| world.truth().add_partition("small", &[0, 1, 2], 2));
+        world.settle();
+        let said = lab.ends(&mut world, &line, code, &[text]).said;
+        assert_erased(&mut world, if code == 0 { NODES[0].2 } else { "" }, &said);
+    }
+}
+
+#[test]
+fn the_other_replicas_tell_what_a_disk_that_cannot_be_read_gets_back() {
+    let disk = json!({ "kafka": { "storage": { "disk0": { "size": "10Gi" } } } });
+    let (lab, mut world) = platform_with(Layout::Separate, Shape::Usual, &disk);
+    let line = accepted(&lab, &mut world, NODES[0].1);
+    world.truth().placements = vec![("orders", "disk0", 4 << 30)];
+    world.fail(&[(0, Crashing)]);
+    let said = lab.ends(&mut world, &line, 1, &["disk0 could get 12Gi", "ask for at least 15Gi"]).said;
+    assert_erased(&mut world, "", &said);
+}
+
+#[test]
+fn a_controller_keeps_its_disk_if_it_would_not_get_its_vote_back() {
+    let (lab, mut start) =
+        platform_with(Layout::Separate, Shape::Usual, &json!({ "platform": { "version": "8.1.0" } }));
+    let line = accepted(&lab, &mut start, NODES[1].1);
+    for (level, code, claims, text) in [(1, 1, "", "upgrade the controllers to 8.2.1"), (0, 0, NODES[1].2, "complete")]
+    {
+        let mut world = start.clone();
+        world.truth().kraft_version = level;
+        let said = lab.ends(&mut world, &line, code, &[text]).said;
+        assert_erased(&mut world, claims, &said);
+    }
+}
+
+#[test]
+fn the_topic_of_the_throttle_gets_its_replicas_before_the_stop() {
+    let (lab, mut start) = platform(Layout::Separate, Shape::Usual);
+    let line = accepted(&lab, &mut start, NODES[0].1);
+    for earlier_replicas in [None, Some(&[0])] {
+        let mut world = start.clone();
+        earlier_replicas.inspect(|replicas| world.truth().add_partition("__cpgen-operations", *replicas, 1));
+        world.settle();
+        lab.interrupt(&mut world, &line, "  stopping orders-kafka-0");
+        assert_eq!(world.truth().partitions.last().unwrap().replicas, [0, 1, 2]);
+    }
 }

@@ -32,6 +32,16 @@ fn claims(set: &Value) -> impl Iterator<Item = &Value> {
     set["spec"]["volumeClaimTemplates"].as_array().into_iter().flatten()
 }
 
+fn is_unbound(claim: &Value) -> bool {
+    claim["status"]["phase"] == "Pending"
+}
+
+/// The class `scarce` has volumes only for trials, whose PVCs have an owner. No VolumeAttributesClass `missing` exists.
+fn gets_no_volume(claim: &Value) -> bool {
+    claim["spec"]["storageClassName"] == "scarce" && claim["metadata"]["ownerReferences"].is_null()
+        || claim["spec"]["volumeAttributesClassName"] == "missing"
+}
+
 /// Names what a StatefulSet shall be.
 fn goal(set: &Value) -> String {
     format!("{} x{} {}", name(set), replicas(set), checksum(&set["spec"]["template"]))
@@ -109,6 +119,14 @@ impl World {
                 self.note(format!("start {}", name(object)));
                 self.jobs_started += 1;
                 self.has_moves |= ["balance", "drain"].contains(&label(object, STAGE));
+            }
+            "PersistentVolumeClaim" if old.is_some_and(is_unbound) || old.is_none() && gets_no_volume(object) => {
+                if old.zip(new).is_some_and(|(old, new)| old["spec"] != new["spec"]) {
+                    self.violations.push(format!("the spec of {} changes although it is not bound", name(object)));
+                }
+                if let Some(claim) = self.objects.get_mut(&ObjectRef::of(object)) {
+                    claim["status"] = json!({ "phase": "Pending" });
+                }
             }
             "PersistentVolumeClaim" if new.is_some() => {
                 let mut claim = object.clone();
@@ -328,7 +346,10 @@ impl World {
             return json!({ "active": 1, "steps": steps + 1 });
         }
         let awaits_isrs = stage == "health" && self.kafka.as_ref().is_some_and(|kafka| !kafka.behind.is_empty());
-        if steps < 2 || awaits_isrs || stage != "backup" && !self.is_kafka_up() {
+        if stage == "refill" {
+            self.keep_record(steps == 2 && self.is_kafka_up());
+        }
+        if steps < 2 || awaits_isrs || !["backup", "volume-trial"].contains(&stage) && !self.is_kafka_up() {
             return json!({ "active": 1, "steps": 2.min(steps + 1) });
         }
         if self.failing == Some(stage) {
@@ -358,6 +379,7 @@ impl World {
         }
         if label(job, "app.kubernetes.io/name") == "provisioning" {
             self.provision(label(job, "cpgen.dev/team"));
+            self.replicate_topics();
         }
         // A drain leaves its cordons.
         self.has_moves &= !["balance", "release", "cancel"].contains(&stage);

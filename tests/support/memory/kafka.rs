@@ -105,11 +105,9 @@ impl World {
         // In the pods of cp-helm-charts, an exporter comes first.
         let containers = &template["spec"]["containers"];
         let main = &containers[usize::from(text(containers, "/1/name").starts_with("cp-"))];
-        let waits = main["env"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter(|entry| text(entry, "/name").starts_with("CPGEN_WAIT") || entry["name"] == "CPGEN_FIRST_ID");
+        let waits = main["env"].as_array().into_iter().flatten().filter(|entry| {
+            ["CPGEN_WAIT", "CPGEN_FIRST_ID", "CPGEN_ZONE"].iter().any(|name| text(entry, "/name").starts_with(name))
+        });
         let is_disk = |mount: &&Value| text(mount, "/mountPath").starts_with("/var/lib/");
         let disks = Vec::from_iter(main["volumeMounts"].as_array().into_iter().flatten().filter(is_disk));
         pod["spec"]["containers"] = json!([{ "name": main["name"], "image": main["image"], "ports": main["ports"], "resources": main["resources"], "env": Vec::from_iter(waits), "volumeMounts": disks }]);

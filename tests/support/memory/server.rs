@@ -343,7 +343,8 @@ impl Kubectl for Memory {
             let stored = state.world.of_kind(if is_map { "ConfigMap" } else { "Secret" });
             let stored = stored.map(|object| outline(text(object, "/metadata/name"), object));
             let exists = |name: &&&str| !is_map && !state.world.missing_secrets.contains(name);
-            let assumed = names.iter().chain(&["standard", "fast", "local"]).filter(exists);
+            let assumed =
+                names.iter().chain(&["standard", "fast", "local", "crashing", "scarce", "far"]).filter(exists);
             Ok(stored.chain(assumed.map(|name| outline(name, &Value::Null))).collect())
         })
     }

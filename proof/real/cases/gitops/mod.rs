@@ -1,5 +1,6 @@
 //! Commits change a platform under Argo CD and Flux, while a producer writes with `acks=all`.
 
+mod new_disks;
 mod reverts;
 
 use std::fs;
@@ -34,6 +35,7 @@ pub const CASES: &[Case] = &[
     case("gitops::flux", flux),
     case("gitops::reverts_argocd", reverts::argocd),
     case("gitops::reverts_flux", reverts::flux),
+    case("gitops::new_disks", new_disks::argocd),
     case("gitops::folders", folders),
     case("gitops::risks", risks),
     case("gitops::start_and_end", start_and_end),

@@ -111,6 +111,24 @@ impl Ward<'_> {
         })
     }
 
+    fn evict(&self, pod: &Value) -> Result<()> {
+        let eviction = json!({ "apiVersion": "policy/v1", "kind": "Eviction", "metadata": { "name": name(pod) } });
+        let path = format!("/api/v1/namespaces/{NAMESPACE}/pods/{}/eviction", name(pod));
+        let status = self.cluster.api.post(&path, &eviction.to_string())?.status;
+        ensure!(status == 201, "the eviction of {} is answered with {status}", name(pod));
+        Ok(())
+    }
+
+    /// Returns the seconds until a broker has another pod.
+    fn await_successor(&self, broker: usize, old: &Value, limit: Duration) -> Result<u64> {
+        let begin = Instant::now();
+        wait("the next pod", limit, || {
+            let pods = self.pods()?;
+            ensure!(pods.len() == 3 && pods[broker]["metadata"]["uid"] != old["metadata"]["uid"], "there is none");
+            Ok(begin.elapsed().as_secs())
+        })
+    }
+
     /// Lets broker 0 fall behind, which takes writes.
     fn begin_lag(&self) -> Result<()> {
         self.cut(&self.pods()?[0], REPLICATION, "drop")?;
@@ -136,6 +154,32 @@ pub(super) fn under_lag(stand: &mut Stand) -> Result<String> {
     })?;
     let healthy = under_writes(&client, IMPATIENT, "healthy", || ward.drain_all())?;
     Ok(format!("closed {closed} s after the ISR shrank | {lagging} | {healthy}"))
+}
+
+/// An eviction passes before the budget closes, beside a broker that lags for five minutes. Later, only that broker is evicted.
+pub(super) fn early_eviction(stand: &mut Stand) -> Result<String> {
+    let ward = ward(stand, &combined(true))?;
+    let (client, pods) = (ward.client()?, ward.pods()?);
+    let traffic = client.produce(TOPIC, None, Some(5), "batch.size=1\n")?;
+    ward.begin_lag()?;
+    ward.evict(&pods[1])?;
+    traffic.stop()?;
+
+    let held = under_writes(&client, IMPATIENT, "an early eviction", || {
+        sleep(Duration::from_secs(300));
+        ward.cluster.java_of(&pods[1]).context("the hook has given up")?;
+        ward.reconnect(&pods[0])?;
+        ward.await_successor(1, &pods[1], Duration::from_secs(120))?;
+        ward.platform.wait(ward.cluster, 240).map(drop)
+    })?;
+
+    let _traffic = client.produce(TOPIC, None, Some(5), "batch.size=1\n")?;
+    ward.await_open_budget("kafka")?;
+    ward.begin_lag()?;
+    ward.await_budget("kafka", &[0], 2 * CLOSING_TIME)?;
+    ward.evict(&pods[0])?;
+    let seconds = ward.await_successor(0, &pods[0], Duration::from_secs(90))?;
+    Ok(format!("{held} | the lagging broker stopped after {seconds} s"))
 }
 
 /// Without the key, the same drain makes writes fail, as `cpgen status` foretells.

@@ -8,8 +8,11 @@ use serde_json::{Value, json};
 use super::ward::{Ward, under_writes};
 use super::{ENDURING, IMPATIENT, NAMESPACE};
 use crate::real::applier::Applier;
+use crate::real::build::Line;
 use crate::real::cases::planning::installed;
 use crate::real::cases::upgrading::apply_with_last_release;
+use crate::real::client::Client;
+use crate::real::cluster::api::name;
 use crate::real::cluster::process::wait;
 use crate::real::platform::Platform;
 use crate::real::stand::Stand;
@@ -26,6 +29,21 @@ fn ward(stand: &mut Stand, values: Value) -> Result<Ward<'_>> {
     stand.needs_power()?;
     let platform = installed(stand, NAMESPACE, &with_room(values))?;
     Ok(Ward { cluster: &stand.cluster, platform })
+}
+
+/// For a case that changes the volumes of its cluster.
+fn spending_ward(stand: &mut Stand, values: Value) -> Result<Ward<'_>> {
+    let platform = ward(stand, values)?.platform;
+    stand.spend();
+    Ok(Ward { cluster: &stand.cluster, platform })
+}
+
+impl Ward<'_> {
+    /// Returns the StorageClass of a broker's first disk.
+    fn class_of(&self, pod: &Value) -> Result<String> {
+        let claim = format!("disk0-{}", name(pod));
+        self.cluster.ask(&["get", "pvc", "-n", NAMESPACE, &claim, "-o", "jsonpath={.spec.storageClassName}"])
+    }
 }
 
 /// Returns the keys for which a run asks.
@@ -85,7 +103,7 @@ pub(super) fn static_quorum(stand: &mut Stand) -> Result<String> {
         let too_large = edit.platform.changed(&json!({ "kraft": { "storage": { "metadata": { "size": "2Ti" } } } }));
         Applier::of(ward.cluster, &too_large, &["--accept", &edit.keys, "--timeout", "20s"])?
             .ends(1, &["the trial of its new volume"])?;
-        edit.start()?.says(&["deleting pvc/metadata-orders-kraft-1"])?;
+        edit.start()?.says(&["has all its data back", "deleting pvc/"])?;
         edit.finish()
     })
 }
@@ -112,11 +130,11 @@ pub(super) fn dynamic(stand: &mut Stand) -> Result<String> {
 
         let accept = ["--accept", &keys(replace_disk(&ward, &[])?)?];
         let mut run = replace_disk(&ward, &accept)?;
-        run.says(&["copying"])?;
+        run.says(&["deleting pvc/"])?;
         wait("the throttle", Duration::from_secs(120), || {
             throttles()?.find("throttled.replicas").context("there is none")
         })?;
-        run.ends(0, &["are there;", "has all its data back"])?;
+        run.ends(0, &["catches up", "has all its data back"])?;
         ensure!(!throttles()?.contains("throttled"), "the throttle has stayed");
         replace_disk(&ward, &accept)?.ends(1, &["pass --accept"])?;
         await_health(&ward)
@@ -128,20 +146,25 @@ pub(super) fn combined(stand: &mut Stand) -> Result<String> {
     let ward = ward(stand, json!({ "kafka": { "roles": ["broker", "controller"] }, "kraft": null }))?;
     let (client, edit) = (ward.client()?, Edit::new(&ward, "kafka", "disk0")?);
     let killed = under_writes(&client, IMPATIENT, "two disks and a kill", || {
-        edit.start()?.says(&["deleting pvc/disk0-orders-kafka-1", "orders-kafka-1: copying"])?;
+        edit.start()?.says(&["has all its data back", "deleting pvc/", "is not Ready"])?;
         await_health(&ward)
     })?;
     let failed = under_writes(&client, ENDURING, "a second failure", || {
         let (pods, mut run) = (ward.pods()?, edit.start()?);
-        run.says(&["  stopping orders-kafka-2"])?;
+        let last = pods
+            .iter()
+            .position(|pod| ward.class_of(pod).is_ok_and(|class| class != "fast"))
+            .context("none is left")?;
+        let other = &pods[(last + 1) % 3];
+        run.says(&[&format!("  stopping orders-kafka-{last}")])?;
         // Its shutdown needs the quorum.
         wait("the end of the server", Duration::from_secs(120), || {
-            ward.cluster.java_of(&pods[2]).err().context("it runs")
+            ward.cluster.java_of(&pods[last]).err().context("it runs")
         })?;
-        ward.cluster.signal(&pods[0], "STOP")?;
+        ward.cluster.signal(other, "STOP")?;
         run.ends(1, &["keeps its disk"])?;
         edit.has_replaced(2)?;
-        ward.cluster.signal(&pods[0], "CONT")?;
+        ward.cluster.signal(other, "CONT")?;
         await_health(&ward)?;
         edit.finish()
     })?;
@@ -155,7 +178,7 @@ pub(super) fn zookeeper(stand: &mut Stand) -> Result<String> {
         ward(stand, json!({ "platform": { "version": "7.9.2", "metadata": "zookeeper" }, "zookeeper": zookeeper }))?;
     under_writes(&ward.client()?, IMPATIENT, "three servers and a kill", || {
         let edit = Edit::new(&ward, "zookeeper", "data")?;
-        edit.start()?.says(&["  stopping orders-zookeeper-0"])?;
+        edit.start()?.says(&["  stopping orders-zookeeper-"])?;
         ward.sh(&ward.advice("finalizer", "keeps its successor back")?)?;
         await_health(&ward)?;
         edit.has_replaced(0)?;
@@ -173,8 +196,61 @@ pub(super) fn last_release(stand: &mut Stand) -> Result<String> {
     apply_with_last_release(&stand.cluster, &platform)?.ends(0, &[])?;
     let ward = Ward { cluster: &stand.cluster, platform };
     under_writes(&ward.client()?, IMPATIENT, "one disk", || {
-        let accept = ["--accept", &keys(replace_disk(&ward, &[])?)?];
+        let accept = ["--accept", &keys(replace_disk(&ward, &[])?)?, "--accept", "static-volume"];
         replace_disk(&ward, &accept)?.ends(0, &["deleting pvc/disk0-orders-kafka-1", "has all its data back"])?;
+        await_health(&ward)
+    })
+}
+
+/// The first node crashes on its new disk, and the revert repairs it.
+pub(super) fn crashing_class(stand: &mut Stand) -> Result<String> {
+    let ward = spending_ward(stand, json!({ "kafka": { "roles": ["broker", "controller"] }, "kraft": null }))?;
+    ward.cluster.spoil_volumes("fast")?;
+
+    under_writes(&ward.client()?, IMPATIENT, "a crash and its revert", || {
+        let edit = Edit::new(&ward, "kafka", "disk0")?;
+        let flags = ["--accept", &edit.keys, "--accept", "static-volume", "--timeout", "90s"];
+        Applier::of(ward.cluster, &edit.platform, &flags)?.ends(1, &["If its disk is the cause"])?;
+        edit.has_replaced(1)?;
+
+        let key = keys(Applier::of(ward.cluster, &ward.platform, &[])?)?;
+        Applier::of(ward.cluster, &ward.platform, &["--accept", &key])?.ends(0, &["has all its data back"])?;
+        edit.has_replaced(0)?;
+        await_health(&ward)
+    })
+}
+
+/// A broker's large disk stays while Kafka would put half of its replicas on the small one, and goes when it would not.
+pub(super) fn large_disk(stand: &mut Stand) -> Result<String> {
+    let mut ward = spending_ward(stand, json!({}))?;
+    ward.sh(
+        r#"for pv in $(kubectl get pv -o jsonpath='{.items[?(@.spec.storageClassName=="fast")].metadata.name}'); do
+        kubectl patch pv $pv -p '{"spec":{"capacity":{"storage":"64Mi"}}}'; done"#,
+    )?;
+    let filler = ward.client()?;
+    filler.make_topic("ballast", 12, 3)?;
+    filler.fill("ballast", 120_000)?;
+    drop(filler);
+
+    ward.platform =
+        ward.platform.changed(&json!({ "kafka": { "storage": { "disk1": { "class": "fast", "size": "64Mi" } } } }));
+    Applier::of(ward.cluster, &ward.platform, &[])?.ends(0, &[])?;
+    let client = Client::outside(ward.cluster, &ward.platform, Line::V8)?;
+    let replace = |more: &[&str]| {
+        let words = ["orders-kafka-1", "-n", NAMESPACE, "--replace-disk=disk0"];
+        Applier::command(ward.cluster, "restart", &[&words, more].concat())
+    };
+
+    under_writes(&client, IMPATIENT, "a refusal, and a new disk", || {
+        let accept = ["--accept", &keys(replace(&[])?)?, "--accept", "static-volume"];
+        ward.stops(&[], || replace(&accept)?.ends(1, &["disk1 could get", "by count"]))?;
+
+        // New partitions go to disk1 until both disks have the same number.
+        client.make_topic("empty", 30, 3)?;
+        replace(&accept)?.ends(0, &["has all its data back"])?;
+        let logs =
+            ward.cluster.ask(&["exec", "-n", NAMESPACE, "orders-kafka-1", "--", "ls", "/var/lib/kafka/disk1/logs"])?;
+        ensure!(logs.matches("ballast-").count() <= 2, "Kafka has placed the replicas otherwise:\n{logs}");
         await_health(&ward)
     })
 }

@@ -13,6 +13,8 @@ use crate::model::resolved::{
 /// With three failures in a row, that leaves half of 30 seconds to notice the lag.
 const PROBE_SECONDS: u32 = 5;
 const PROBE_FAILURES: u32 = 3;
+/// The pause between two rounds of lag.sh.
+const ROUND_MILLIS: u64 = 3000;
 
 pub fn is_on(context: &Context) -> bool {
     let gate = &context.values.kafka.roll_gate;
@@ -67,6 +69,18 @@ pub fn check(context: &Context, section: &[&str], workload: &Workload, findings:
     ];
     for (_, key) in obstacles.into_iter().filter(|(applies, _)| *applies) {
         warn(context, &[section, key].concat(), findings);
+    }
+
+    // lag.sh takes a metadata log or a fetcher that rests for a round to be stuck.
+    for (property, harmless) in
+        [("metadata.max.idle.interval.ms", 1..=ROUND_MILLIS), ("replica.fetch.wait.max.ms", 0..=ROUND_MILLIS)]
+    {
+        let path = [section, &["config", property]].concat();
+        let millis =
+            context.tree.get(&path).and_then(|value| value.to_json().to_string().trim_matches('"').parse().ok());
+        if millis.is_some_and(|millis| !harmless.contains(&millis)) {
+            warn(context, &path, findings);
+        }
     }
 }
 

@@ -38,6 +38,10 @@ pub fn add(context: &Context, pool: &Pool, instance: &mut Instance, live: &mut F
     instance.hold_before_stop(live);
     let notice = shutdown_notice(context, pool);
     limit_hook(instance, live, notice);
+    // The hook of a named pool has a long wait already.
+    if budget::is_on(context) && pool.name.is_none() {
+        live.text("longest-hold", format!("{}\n", longest_wait(instance.termination_grace_period_seconds)));
+    }
     if let Some(controllers) = context.facts.controllers.as_ref().filter(|_| pool.roles.is_controller) {
         live.file("majority.sh", "part/majority.sh").addresses("members", &controllers.hosts);
         live.file("stopping.jar", "stopping/cpgen.jar");
@@ -164,6 +168,11 @@ fn check_timeout(context: &Context, findings: &mut Findings) {
 
 /// Seconds that a broker needs after the wait to hand over its partitions and close its logs.
 const SHUTDOWN_SECONDS: u32 = 60;
+
+/// Returns how long a hook may wait and still leave time for a clean shutdown. Large brokers have long grace periods, and need more.
+fn longest_wait(grace_seconds: u32) -> u32 {
+    grace_seconds.saturating_sub(SHUTDOWN_SECONDS.max(grace_seconds / 5))
+}
 
 /// Reports a `holdSeconds` so long that Kubernetes would kill brokers before they have stopped.
 fn check_hold(context: &Context, findings: &mut Findings) {

@@ -14,7 +14,7 @@ use crate::model::resolved::{Context, Files, Instance, InstancePlan, STAGE_ROLE}
 use crate::model::task::{Leaving, Task};
 
 /// Platforms that share an external Kafka must share the lock too.
-const RECORD_TOPIC: &str = "__cpgen-operations";
+pub(crate) const RECORD_TOPIC: &str = "__cpgen-operations";
 
 /// True if the image of this version can run the Jobs.
 pub(crate) fn runs_on(version: &PlatformVersion) -> bool {

@@ -18,6 +18,8 @@ pub(crate) use job::runs_on;
 pub(crate) use scale_guard::guard;
 
 /// The entry in the list of components. It has no section in the values.
+pub(crate) use job::RECORD_TOPIC;
+
 pub const COMPONENT: Component = Component {
     name: "operations",
     key: "operations",

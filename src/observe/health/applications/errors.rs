@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::{MOST_WARNINGS_OF_KIND, Scene, of_metrics};
-use crate::monitoring::errors::{ErrorClass, ErrorCode, UNJUDGED_REQUESTS};
+use crate::monitoring::errors::{ErrorClass, ErrorCode, FALLBACK, UNJUDGED_REQUESTS};
 use crate::observe::Observation;
 use crate::observe::health::kafka::LOG_SIZE;
 use crate::observe::health::{Kind, Problem, Remedy, listed};
@@ -28,6 +28,7 @@ pub struct ErrorCount {
 fn is_normal(window: &Window) -> bool {
     ErrorCode::named(window.label("error")).class == ErrorClass::Normal
         || UNJUDGED_REQUESTS.split('|').any(|request| request == window.label("request"))
+        || ["request", "error"].map(|key| window.label(key)) == FALLBACK
 }
 
 pub(super) fn abnormal<'o>(observation: &'o Observation, broker: &Value) -> impl Iterator<Item = &'o Window> + use<'o> {
@@ -47,7 +48,8 @@ pub(super) fn counts(observation: &Observation) -> Vec<ErrorCount> {
     groups.into_iter().filter_map(count).collect()
 }
 
-pub(super) fn warnings(scene: &Scene) -> Vec<Problem> {
+/// Returns the warnings, and the number of the errors that they are about.
+pub(super) fn warnings(scene: &Scene) -> (Vec<Problem>, u64) {
     let observation = scene.observation;
     let mut by_error: BTreeMap<&str, Vec<&Window>> = BTreeMap::new();
     for window in observation.brokers().flat_map(|broker| abnormal(observation, broker)) {
@@ -60,13 +62,15 @@ pub(super) fn warnings(scene: &Scene) -> Vec<Problem> {
     if by_error.values().flatten().any(is_refused_write) {
         by_error.remove("OUT_OF_ORDER_SEQUENCE_NUMBER");
     }
-    let mut warnings = Vec::new();
+
+    let (mut warnings, mut reported) = (Vec::new(), 0_u64);
     for (name, windows) in by_error {
         let (error, Some(occurrences)) = (ErrorCode::named(name), Occurrences::of(windows.iter().copied())) else {
             continue;
         };
         let resource = name.strip_suffix("_AUTHORIZATION_FAILED").map(|resource| resource.replace('_', ""));
         if let Some(denials) = resource.as_ref().and_then(|resource| denials(scene, resource)) {
+            reported = reported.saturating_add(if denials.is_empty() { 0 } else { occurrences.count });
             warnings.extend(denials);
             continue;
         }
@@ -78,11 +82,12 @@ pub(super) fn warnings(scene: &Scene) -> Vec<Problem> {
             ErrorClass::Normal => false,
         };
         if is_worth_it {
+            reported = reported.saturating_add(occurrences.count);
             let kind = if resource.is_some() { Kind::AccessDenied } else { Kind::ClientError };
             warnings.push(Problem { kind, ..of_error(scene, name, &windows, occurrences) });
         }
     }
-    warnings
+    (warnings, reported)
 }
 
 fn of_error(scene: &Scene, name: &str, windows: &[&Window], occurrences: Occurrences) -> Problem {
@@ -164,9 +169,17 @@ fn denials(scene: &Scene, wanted: &str) -> Option<Vec<Problem>> {
             None => "declare this principal with its `acls` in `users`".to_owned(),
         };
         let topic = if attempts.iter().any(lacks_topic) { " A new topic also needs an entry in `topics`." } else { "" };
+        let describes_topic = |[operation, resource, _]: &[&str; 3]| [*operation, *resource] == ["Describe", "Topic"];
+        let more = if attempts.iter().any(describes_topic) {
+            " A producer needs Write there, and a consumer Read."
+        } else {
+            ""
+        };
         let warning = Problem::new(Kind::AccessDenied, &excerpt(principal), format!("denied {}", listed(&described)))
             .cause("no ACL allows it, or one denies it")
-            .fix(&format!("The denial may be intended. If not, correct the name in the client, or {change}.{topic}"));
+            .fix(&format!(
+                "The denial may be intended. If not, correct the name in the client, or {change}.{more}{topic}"
+            ));
         scene.with_clients(warning.remedy(observation, Remedy::Change), &events)
     };
     Some(by_principal.into_iter().take(MOST_WARNINGS_OF_KIND).map(warning).collect())

@@ -161,7 +161,7 @@ fn with_secrets(observation: &Observation, warning: Problem, events: &[&ClientEv
     match Vec::from_iter(if named.is_empty() { &others } else { &named }.iter().filter_map(place)).as_slice() {
         [] => warning.also("`users` or `sasl` of the listener must declare that user."),
         places if named.is_empty() => {
-            warning.also(&format!("The log names no declared user. `users` has {}.", listed(places)))
+            warning.also(&format!("The log does not say who it is. `users` has {}.", listed(places)))
         }
         places => warning.also(&format!("That is {}.", listed(places))),
     }

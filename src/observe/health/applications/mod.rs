@@ -34,6 +34,8 @@ pub struct Traffic {
     pub bytes_out_per_second: u64,
     pub records_in_per_second: u64,
     pub errors: Vec<errors::ErrorCount>,
+    /// How many of them have a warning. Clients retry the others, as after an election.
+    pub reported_errors: u64,
     pub failed_logins: u64,
     pub throttled_clients: usize,
     /// Of the slowest broker. `None` without writes.
@@ -66,9 +68,8 @@ pub fn judge(observation: &Observation, findings: &mut Findings) -> Option<Traff
     observation.brokers().find(|broker| has_agent(broker))?;
     observation.evidence.unread_client_log.iter().for_each(|reason| findings.miss("who is refused", reason));
     let scene = &Scene { observation, is_steady: is_steady(observation, findings) };
-    for warnings in
-        [logins::warnings(scene), errors::warnings(scene), delays::throttles(scene), delays::slow_writes(scene)]
-    {
+    let (of_errors, reported_errors) = errors::warnings(scene);
+    for warnings in [logins::warnings(scene), of_errors, delays::throttles(scene), delays::slow_writes(scene)] {
         warnings.into_iter().for_each(|warning| findings.warning(warning));
     }
     let rate =
@@ -78,6 +79,7 @@ pub fn judge(observation: &Observation, findings: &mut Findings) -> Option<Traff
         bytes_out_per_second: rate("BytesOut"),
         records_in_per_second: rate("MessagesIn"),
         errors: errors::counts(observation),
+        reported_errors,
         failed_logins: Occurrences::of(observation.windows("FailedLogins")).map_or(0, |failures| failures.count),
         throttled_clients: delays::throttled(observation).len(),
         writes: delays::write_times(observation).into_iter().next().map(|(_, time)| time),

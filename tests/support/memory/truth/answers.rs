@@ -53,7 +53,11 @@ impl Truth {
                 let stale = self.servers.iter().position(|server| server.is_broker && server.condition == CutOff);
                 self.topics(stale.filter(|_| self.tool_starts % 2 == 1).unwrap_or(pod))
             }
-            (_, ["du", .., path]) => Ok(format!("{}\t{path}\n", self.used_bytes)),
+            (_, ["du", .., path]) => Ok(self.du(pod, path)),
+            (_, ["kafka-features", ..]) => Ok(format!(
+                "Feature: kraft.version\tSupportedMinVersion: 0\tSupportedMaxVersion: 1\tFinalizedVersionLevel: {}\tEpoch: 9\n",
+                self.kraft_version
+            )),
             (_, ["kafka-leader-election", ..] | [_, "/tmp/stop" | "/tmp/turn"]) => Ok(String::new()),
             (_, tasks) => Ok(tasks.iter().map(|task| self.task(&self.servers[pod], task)).collect()),
         }
@@ -162,7 +166,10 @@ impl Truth {
         let mut values = vec![("server:name=BrokerState,type=KafkaServer".to_owned(), state)];
         for Partition { topic, number, in_sync, leader, min_isr, .. } in held.clone() {
             let is_at_min_isr = *leader == Some(index) && in_sync.len() == *min_isr;
-            values.push((format!("log:name=Size,partition={number},topic={topic},type=Log"), 1 << 20));
+            values.push((
+                format!("log:name=Size,partition={number},topic={topic},type=Log"),
+                self.placement(topic).1 as usize,
+            ));
             values.push((
                 format!("cluster:name=AtMinIsr,partition={number},topic={topic},type=Partition"),
                 is_at_min_isr.into(),

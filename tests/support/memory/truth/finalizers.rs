@@ -50,8 +50,8 @@ impl World {
             let index = truth.find(&pod).unwrap();
             assert_eq!(truth.servers[index].condition, Missing, "{name} is deleted while its server may run");
             truth.harms.extend(truth.harms_of_erasure(index).into_iter().map(|harm| (pod.clone(), harm)));
-            truth.erased.push(name.to_owned());
             truth.end_process(index, true);
+            truth.note_erasure(name);
         }
     }
 

@@ -7,6 +7,7 @@
 //! 3. The kubelets report the result ([`pods`]).
 
 mod answers;
+mod disks;
 mod finalizers;
 mod judge;
 mod pods;
@@ -60,6 +61,8 @@ pub struct Server {
     claims_lead: bool,
     /// True if it was healthy, and has got its condition from a new pod template.
     is_broken_by_change: bool,
+    /// True if it has its condition from one of its PVCs.
+    has_bad_disk: bool,
 }
 
 /// Brokers are indexes of servers.
@@ -104,8 +107,16 @@ pub struct Truth {
     pub faults_at_stop: Vec<(usize, Condition)>,
     /// A voter that lacks the last record, which no vote shows.
     pub trailing_voter: Option<u64>,
-    /// What each disk holds.
+    /// What each disk holds beside its replicas.
     pub used_bytes: u64,
+    /// The disk and the bytes of each replica of these topics. Others have 1 MiB on `disk0`.
+    pub placements: Vec<(&'static str, &'static str, u64)>,
+    /// A server crashes on a PVC with fewer bytes, which it fills.
+    pub needed_bytes: u64,
+    /// When a PVC has been erased, an application creates this topic, with one replica on each broker.
+    pub topic_after_erasure: Option<&'static str>,
+    /// The level of `kraft.version`.
+    pub kraft_version: u8,
 }
 
 const STEPS_TO_JOIN: u32 = 4;

@@ -37,6 +37,7 @@ impl Truth {
     fn start(&mut self, index: usize, pod: &Value) {
         let server = &mut self.servers[index];
         let Some(earlier) = server.earlier_condition.take() else { return };
+        server.has_bad_disk = false;
         let fault = text(pod, "/metadata/annotations/fault");
         let (fault, victim) = fault.split_once('@').unwrap_or((fault, &server.pod));
         let fault: Option<Condition> = serde_json::from_value(fault.into()).ok().filter(|_| victim == server.pod);
@@ -69,6 +70,11 @@ impl Truth {
         let mut container =
             json!({ "name": container, "ready": self.passes_probe(server), "state": { "running": {} } });
         match server.condition {
+            Pending if server.has_bad_disk => {
+                let unscheduled =
+                    json!({ "type": "PodScheduled", "status": "False", "message": "unbound PersistentVolumeClaims" });
+                return json!({ "phase": "Pending", "conditions": [unscheduled] });
+            }
             Pending => return json!({ "phase": "Pending" }),
             Crashing => {
                 container["state"] = json!({ "waiting": { "reason": "CrashLoopBackOff" } });
@@ -131,9 +137,15 @@ impl World {
             pod["status"] = status;
             return;
         }
-        let Some(truth) = &mut self.truth else { return };
-        let Some(index) = truth.find(text(pod, "/metadata/name")) else { return };
+        let Some(index) = self.truth.as_ref().and_then(|truth| truth.find(text(pod, "/metadata/name"))) else { return };
+        let (disk_fault, zone) = (self.disk_fault(pod), self.zone_of(pod));
+        let truth = self.truth();
         truth.start(index, pod);
+        truth.follow_disks(index, disk_fault);
+        if truth.servers[index].condition != Pending {
+            pod["spec"]["nodeName"] = format!("node-{index}").into();
+            pod["metadata"]["labels"]["topology.kubernetes.io/zone"] = zone.into();
+        }
         pod["spec"]["subdomain"] = "headless".into();
         pod["status"] = truth.status(&truth.servers[index], component(pod));
     }

@@ -1,6 +1,8 @@
 package dev.cpgen.common;
 
 import java.io.IOException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -13,6 +15,8 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Explains errors of Kafka and of the other servers. */
 public final class Trouble {
+    public static final String UNTRUSTED = "the TLS handshake finds no chain from the certificate to a trusted CA";
+
     /** Some servers list all that they have. */
     private static final int LONGEST = 400;
 
@@ -33,6 +37,13 @@ public final class Trouble {
         return error instanceof AuthorizationException
                 || error instanceof SecurityDisabledException
                 || error instanceof UnsupportedVersionException;
+    }
+
+    /** Returns true if this client finds no chain from a server's certificate to a CA that it trusts. */
+    public static boolean isUntrusted(Throwable error) {
+        for (Throwable cause = error; cause != null; cause = cause.getCause())
+            if (cause instanceof CertPathBuilderException || cause instanceof CertPathValidatorException) return true;
+        return error instanceof Refusal && UNTRUSTED.equals(error.getMessage());
     }
 
     /** Returns one line that says what is wrong and what to do, without secrets. */

@@ -75,11 +75,15 @@ final class Scaling implements AutoCloseable {
         if (!operation.remaining.isEmpty()) Check.insist(() -> ScaleGuard.set(operation, true));
     }
 
-    /** Throttles the copy to an empty disk. It also removes that throttle if the pod has to stop. */
+    /**
+     * Throttles the copy to an empty disk, and then gives the record its replicas. It also removes that throttle if the pod has
+     * to stop.
+     */
     void refill(LongSupplier throttle) throws InterruptedException {
         Refill refill = new Refill(admin, journal, throttle);
         try {
             Check.insist(refill);
+            Check.insist(new RecordReplicas(admin, operation.record));
         } catch (InterruptedException | Refusal end) {
             try {
                 if (journal.tryLock()) refill.unthrottle();

@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** A connection to Kafka and to the record, in which runs take turns with those of other pods. */
@@ -70,10 +71,12 @@ final class Session implements AutoCloseable {
                 Throwable cause = error.getCause() == null ? error : error.getCause();
                 if (cause instanceof AuthenticationException)
                     throw new Refusal("Kafka refuses the login of this Job: " + Trouble.advice(cause));
-                // Every install begins with these two, so only the last try advises anything.
+                // Every install begins with these three, so only the last try advises anything.
                 boolean hasNoAddress = String.valueOf(cause.getMessage()).startsWith("No resolvable bootstrap");
                 String reason = Trouble.advice(cause);
                 if (!backoff.isLate() && cause instanceof TimeoutException) reason = "no broker answers yet.";
+                if (!backoff.isLate() && cause instanceof InvalidReplicationFactorException)
+                    reason = "not all brokers run yet.";
                 if (hasNoAddress)
                     reason = backoff.isLate()
                             ? "its name does not resolve. Check the name, and DNS."

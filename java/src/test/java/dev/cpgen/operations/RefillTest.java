@@ -29,4 +29,17 @@ class RefillTest {
         assertFalse(Refill.canWait(new TopicPartitionInfo(0, all.get(0), all, all.subList(0, 1)), 1));
         assertFalse(Refill.canWait(new TopicPartitionInfo(0, null, all, all.subList(0, 2)), 2));
     }
+
+    @Test
+    void theRecordGetsThreeReplicasInAsManyRacksAsPossible() {
+        Node first = new Node(0, "h", 1, "a");
+        Node beside = new Node(1, "h", 1, "a");
+        Node second = new Node(2, "h", 1, "b");
+        Node third = new Node(3, "h", 1, "c");
+
+        assertEquals(
+                List.of(first, second, third),
+                RecordReplicas.grown(List.of(first), List.of(first, beside, second, third)));
+        assertEquals(List.of(beside, first), RecordReplicas.grown(List.of(beside), List.of(first, beside)));
+    }
 }

@@ -35,6 +35,8 @@ public final class Findings {
     /** True if a Job would correct what differs from the values. */
     public boolean repair;
 
+    private static final String UNTRUSTED = "certificate-untrusted";
+
     private final Map<String, Integer> counts = new HashMap<>();
 
     /** One thing that is missing, differs, or was set by hand. */
@@ -76,6 +78,8 @@ public final class Findings {
 
     /** Notes the first error of a check. */
     public void fail(String check, Throwable error) {
+        if (Trouble.isUntrusted(error) && !counts.containsKey(UNTRUSTED))
+            add(UNTRUSTED, "broker", "*", Trouble.UNTRUSTED);
         if (failed.contains(check)) return;
         unchecked.put(check, Trouble.advice(error));
         if (!Trouble.isRuledOut(error)) failed.add(check);

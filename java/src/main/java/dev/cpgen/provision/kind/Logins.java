@@ -2,6 +2,7 @@ package dev.cpgen.provision.kind;
 
 import dev.cpgen.common.Client;
 import dev.cpgen.common.Refusal;
+import dev.cpgen.common.Trouble;
 import dev.cpgen.provision.run.TriedPasswords;
 import dev.cpgen.provision.state.Json;
 import dev.cpgen.provision.state.User;
@@ -34,7 +35,8 @@ final class Logins {
     /** The default of `kafka-configs`. */
     static final int ITERATIONS = 4096;
 
-    static final String FAILED_HANDSHAKE = "the TLS handshake with the listener of the users fails";
+    static final String NO_LISTENER = "no listener with SASL is known, so no password can be tried";
+    private static final String FAILED_HANDSHAKE = "the TLS handshake with the listener of the users fails";
 
     private static final long POLL_MILLIS = 5;
 
@@ -81,12 +83,12 @@ final class Logins {
     boolean works(User.Scram scram, String password, Predicate<String> untried)
             throws IOException, InterruptedException {
         Properties own = clientOf(scram, password);
-        if (own == null) return untried.test("no listener with SASL is known, so no password can be tried");
+        if (own == null) return untried.test(NO_LISTENER);
         try {
             connect(own, Logins::hasLoggedIn);
             return true;
         } catch (SslAuthenticationException error) {
-            return untried.test(FAILED_HANDSHAKE);
+            return untried.test(Trouble.isUntrusted(error) ? Trouble.UNTRUSTED : FAILED_HANDSHAKE);
         } catch (AuthenticationException error) {
             return false;
         }

@@ -133,11 +133,9 @@ final class Passwords {
                         scram(name),
                         password,
                         tried.get(),
-                        reason -> report.leavesOpen(reason, reason.equals(Logins.FAILED_HANDSHAKE)))
+                        reason -> report.leavesOpen(reason, !reason.equals(Logins.NO_LISTENER)))
                 : logins.works(
-                        scram(name),
-                        password,
-                        reason -> report.leavesOpen(reason, reason.equals(Logins.FAILED_HANDSHAKE)));
+                        scram(name), password, reason -> report.leavesOpen(reason, !reason.equals(Logins.NO_LISTENER)));
     }
 
     private void set(Set<String> names, Map<String, Set<ScramMechanism>> existing) throws Exception {

@@ -5,6 +5,11 @@
 //! 3. Before pods stop, the run notes them for later runs, passes its gate, and sees that no pod has changed since the look.
 //!
 //! No timer stops a pod. A wait ends the run, and names the acceptance that would lead on. At the end, the preferred leaders are elected.
+//!
+//! If the nodes are outdated by their PVCs, the same loop also carries out the acts of [`disks`].
+
+mod disks;
+mod report;
 
 use std::cell::RefCell;
 use std::time::Duration;
@@ -15,10 +20,11 @@ use super::headway::Headway;
 use super::hopeless::{Suspects, gave_up};
 use super::pods::{Stopper, pods_by_selector};
 use super::preconditions::JobSuccess;
-use super::wait::{FOLLOW, Look, Poll, RAREST, Waiter, short};
-use super::{mark, stall};
+use super::wait::{FOLLOW, Look, Poll, RAREST, Waiter};
+use super::{mark, trial};
 use crate::apply::approval::Approval;
 use crate::apply::decide::Checks;
+use crate::apply::decide::replacement::{DiskSwap, DiskSwaps};
 use crate::apply::decide::rolling::{Targets, need_objection, recovery_objection, unknown_objection};
 use crate::apply::look::inventory::label;
 use crate::apply::look::trials::is_final_refusal;
@@ -30,9 +36,11 @@ use crate::cluster::ObjectRef;
 use crate::model::resolved::PLATFORM_LABEL;
 use crate::observe::live::{Workload, uid};
 use crate::observe::roll::{self, hold, stopped};
-use crate::observe::rollout::Rollout;
 use crate::observe::{self, Depth, Fact, Sight, pod};
-use crate::roller::{self, Goal, Hazard, Node, Obstacle, Pause, Platform, Roll, Verdict, Waivers, may_stop};
+use crate::roller::{
+    self, Act, Goal, Hazard, Member, Node, Obstacle, Pause, Platform, Roll, Verdict, Waivers, may_stop,
+};
+use disks::DiskProgress;
 
 /// The least time between two looks at Kafka. No watch reports a change of an ISR.
 const AGAIN: Duration = Duration::from_secs(3);
@@ -62,6 +70,10 @@ pub trait Gates {
     fn run_job(&mut self) -> Result<bool>;
     /// Fails if these pods must not stop for a reason outside Kafka.
     fn pass(&mut self, pods: &[&Value]) -> Result<()>;
+    /// Fails unless a node would come back with new disks. Returns false if that cannot be tried yet.
+    fn try_node(&mut self, swap: &DiskSwap, is_named: bool, sight: &Sight) -> Result<bool>;
+    fn start_throttle(&mut self, pod: &str, swaps: &DiskSwaps) -> Result<()>;
+    fn end_throttle(&mut self, swaps: &DiskSwaps) -> Result<()>;
 }
 
 /// A pod of a StatefulSet that has to become Ready.
@@ -81,6 +93,7 @@ pub struct Rolling<'r, 'w, 'a> {
     roll: Roll,
     goal: Goal,
     progress: RollProgress,
+    disks: DiskProgress,
     awaited: Vec<Awaited>,
     /// The UID of the pod for which the plan's Job has just passed.
     vetted: Option<(String, JobSuccess)>,
@@ -114,11 +127,31 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         targets: &'r Targets,
     ) -> Self {
         let (roll, goal, progress, awaited, vetted, sight, pause) = Default::default();
-        let stopper = Stopper::new(waiter.session, targets);
-        Rolling { waiter, approval, checks, targets, stopper, roll, goal, progress, awaited, vetted, sight, pause }
+        let (stopper, disks) = (Stopper::new(waiter.session, targets), DiskProgress::new(targets));
+        Rolling {
+            waiter,
+            approval,
+            checks,
+            targets,
+            stopper,
+            roll,
+            goal,
+            progress,
+            disks,
+            awaited,
+            vetted,
+            sight,
+            pause,
+        }
     }
 
     pub fn run(mut self, gates: &mut dyn Gates) -> Result<()> {
+        let result = self.take_turns(gates);
+        let released = self.release();
+        result.and(released)
+    }
+
+    fn take_turns(&mut self, gates: &mut dyn Gates) -> Result<()> {
         let (waiter, cluster) = (self.waiter, &self.waiter.session.cluster);
         // The watch keeps the result of a Job that the cluster deletes meanwhile.
         let watched = cluster.query(&["job.batch", "statefulset.apps"]);
@@ -133,6 +166,9 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
             Ok(again.map_or(Look::Complete, |again| Look::Waiting { state: steps.to_string(), again }))
         })?;
         if is_complete {
+            if let Targets::Disks(swaps) = self.targets {
+                gates.end_throttle(swaps)?;
+            }
             return self.restore_leaders();
         }
         // A budget may have refused a stop that is noted already.
@@ -145,6 +181,9 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         let session @ Session { cluster, options, .. } = self.waiter.session;
         let stalled = turn.waited - self.progress.last_step;
         let has_waited = |time: Duration| stalled >= time.min(options.idle_timeout / 2);
+        if self.awaits_end_of_server()? {
+            return Ok(Some(AGAIN));
+        }
         if let Some((set, successor)) = self.unready_set()? {
             let is_hopeless = successor.as_ref().is_some_and(|pod| self.waiter.is_hopeless(pod));
             if turn.explains {
@@ -180,38 +219,26 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         let has_paused = self.pause.take().is_some();
         self.awaited.clear();
         self.progress.reason.clear();
-        let decision = self.decide(&sight, turn, is_overdue);
-        if !matches!(decision, roller::Turn::Stop(_)) {
+        let members = if let Targets::Disks(swaps) = self.targets { swaps.members(&sight) } else { Vec::new() };
+        let act = self.decide(&sight, &members, turn, is_overdue);
+        if !matches!(act, Act::Roll(roller::Turn::Stop(_)) | Act::Park(_)) {
             self.remember(&self.roll, &sight)?;
         } else if has_paused {
             self.progress.tools = Backoff::default();
         }
-        match decision {
-            roller::Turn::Complete => again = None,
-            roller::Turn::Stop(nodes) => {
+        self.follow_copies(&members, &sight, gates)?;
+        match act {
+            Act::Roll(roller::Turn::Complete) => again = None,
+            Act::Roll(roller::Turn::Stop(nodes)) => {
                 self.stop(&nodes, &sight, gates, &is_stale)?;
                 again = Some(AGAIN);
             }
-            roller::Turn::Risk(hazards) if is_overdue || hazards.iter().any(|hazard| !hazard.danger.is_at_start()) => {
-                self.object(&hazards)?;
-            }
-            roller::Turn::Risk(hazards) => self.progress.reason.clone_from(&hazards[0].text),
-            roller::Turn::Wait(pause) => {
-                if let Obstacle::Broken(node) = pause.obstacle
-                    && let Some((pod, set)) = sight.pod(node).zip(sight.workload(node))
-                    && self.waiter.is_hopeless(pod)
-                {
-                    let (pods, events) = (std::slice::from_ref(pod), self.waiter.warnings());
-                    return Err(gave_up(pod::name(set), &observe::reason(cluster.kubectl, set, pods, &events)));
-                }
-                self.await_nodes(pause.awaited.as_slice(), &sight);
-                // A broker can be Ready before it is in all its ISRs.
-                if let Some(broker) = pause.awaited.and_then(|node| sight.pod(node)).filter(|pod| pod::is_ready(pod)) {
-                    let advance = self.progress.headway.measure_catching_up(&sight.observation, broker, turn.waited);
-                    self.progress.explanation = advance.unwrap_or_default();
-                }
-                (self.progress.reason, self.pause) = (pause.reason.clone(), Some(pause));
-            }
+            Act::Roll(roller::Turn::Risk(hazards)) => match hazards.iter().all(|hazard| hazard.danger.is_at_start()) {
+                true if !is_overdue => self.progress.reason.clone_from(&hazards[0].text),
+                _ => self.object(&hazards)?,
+            },
+            Act::Roll(roller::Turn::Wait(pause)) => self.wait(pause, &sight, turn)?,
+            on_disks => self.act_on_disks(&on_disks, &sight, gates, &is_stale)?,
         }
         if self.roll.batches > 0 && (0..sight.platform.nodes.len()).all(|node| sight.workload(node).is_none()) {
             return Err(Error::Stopped(format!("somebody has removed the platform {}", cluster.platform)));
@@ -219,6 +246,26 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         self.sight = Some(sight);
         self.limit_unknown(turn)?;
         Ok(again)
+    }
+
+    /// Notes what the roll waits for. It fails if the runner gives up on a new pod.
+    fn wait(&mut self, pause: Pause, sight: &Sight, turn: Poll) -> Result<()> {
+        if let Obstacle::Broken(node) = pause.obstacle
+            && let Some((pod, set)) = sight.pod(node).zip(sight.workload(node))
+            && self.waiter.is_hopeless(pod)
+        {
+            let (kubectl, events) = (self.waiter.session.cluster.kubectl, self.waiter.warnings());
+            return Err(gave_up(pod::name(set), &observe::reason(kubectl, set, std::slice::from_ref(pod), &events)));
+        }
+
+        self.await_nodes(pause.awaited.as_slice(), sight);
+        // A broker can be Ready before it is in all its ISRs.
+        if let Some(broker) = pause.awaited.and_then(|node| sight.pod(node)).filter(|pod| pod::is_ready(pod)) {
+            let advance = self.progress.headway.measure_catching_up(&sight.observation, broker, turn.waited);
+            self.progress.explanation = advance.unwrap_or_default();
+        }
+        (self.progress.reason, self.pause) = (pause.reason.clone(), Some(pause));
+        Ok(())
     }
 
     /// Fails if a fact has been unknown for too long.
@@ -244,6 +291,9 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         if let Some(reason) = sight.unread_pods() {
             return Err(Error::Stopped(format!("no further pod stops, because the pods cannot be read: {reason}")));
         }
+        if let Targets::Disks(_) = self.targets {
+            trial::check_claims_are_read(&sight)?;
+        }
         for name in self.targets.sets() {
             match sight.observation.objects.iter().find(|set| ObjectRef::of(set) == *name) {
                 Some(set) if !is_observed(set) => return Ok(None),
@@ -254,10 +304,9 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         Ok(Some(sight))
     }
 
-    fn decide(&mut self, sight: &Sight, turn: Poll, is_overdue: bool) -> roller::Turn {
+    fn decide(&mut self, sight: &Sight, members: &[Member], turn: Poll, is_overdue: bool) -> Act {
         self.goal = self.targets.goal(sight, &self.roll, self.stopper.may_delete());
         (self.goal.is_overdue, self.goal.has_way_back) = (is_overdue, self.waiter.way_back.is_some());
-        self.goal.batch = self.batch_size(sight);
         let (outdated, renewed) = (self.goal.outdated.len() as u64, self.goal.renewed.len() as u64);
         let is_back = |node: &&usize| sight.platform.nodes[**node].is_up();
         self.progress.done = self.goal.renewed.iter().filter(is_back).count() as u64;
@@ -267,8 +316,14 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
             self.progress.estimate = estimate;
         }
         self.progress.last_turn = turn.waited;
+
+        if let Targets::Disks(_) = self.targets {
+            return self.disks.phases.act(&mut self.roll, &sight.platform, members, &self.goal, turn.waited);
+        }
+        self.goal.batch = self.batch_size(sight);
         let Rolling { roll, goal, approval, checks, .. } = self;
-        with_waivers(&approval.borrow(), checks, goal, |waivers| roll.turn(&sight.platform, goal, waivers, turn.waited))
+        let take_turn = |waivers: Waivers| roll.turn(&sight.platform, goal, waivers, turn.waited);
+        Act::Roll(with_waivers(&approval.borrow(), checks, goal, take_turn))
     }
 
     /// Returns the size that the values ask for, or else says why pods go one at a time.
@@ -308,10 +363,7 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         }
         self.object(&roller::hazards(nodes, platform))?;
         self.approval.borrow_mut().object_late(&waived)?;
-        let mut intended = self.roll.clone();
-        intended.note_stop(nodes, platform);
-        self.remember(&intended, sight)?;
-        gates.pass(&Vec::from_iter(nodes.iter().filter_map(|node| sight.pod(*node))))?;
+        self.prepare_stop(nodes, sight, gates)?;
         let needs_hooks = !is_vetted && (platform.unasked().is_some() || is_waived(RiskName::UNCHECKED_STOP));
         self.stopper.overrules_budget =
             self.goal.is_overdue && self.approval.borrow().covers(&need_objection(&first.name));
@@ -327,6 +379,14 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
             self.progress.reason = format!("waiting for {}", listed(&names));
         }
         Ok(())
+    }
+
+    /// Notes the stop for later runs, and passes the gate.
+    fn prepare_stop(&self, nodes: &[usize], sight: &Sight, gates: &mut dyn Gates) -> Result<()> {
+        let mut intended = self.roll.clone();
+        intended.note_stop(nodes, &sight.platform);
+        self.remember(&intended, sight)?;
+        gates.pass(&Vec::from_iter(nodes.iter().filter_map(|node| sight.pod(*node))))
     }
 
     /// Returns the objections without whose acceptance these nodes would not stop.
@@ -404,46 +464,6 @@ impl<'r, 'w, 'a> Rolling<'r, 'w, 'a> {
         self.waiter.note_crashes(set, &pods);
         self.progress.explanation = explanation;
         Ok(())
-    }
-
-    fn why(&self) -> &str {
-        if self.progress.explanation.is_empty() { &self.progress.reason } else { &self.progress.explanation }
-    }
-
-    fn show(&self, is_complete: bool) {
-        let RollProgress { done, total, estimate, .. } = &self.progress;
-        if *total == 0 || is_complete && self.roll.batches == 0 {
-            return;
-        }
-        let (title, participle) = match self.targets {
-            Targets::Held(_) => ("nodes".to_owned(), "updated"),
-            Targets::Stuck(set) => (short(set), "replaced"),
-            Targets::Pods(_) => ("pods".to_owned(), "restarted"),
-        };
-        let mut text = format!("{done} of {total} {participle}");
-        if !is_complete && self.roll.batches > 0 {
-            text.push_str(&format!(", batch {}{estimate}", self.roll.batches));
-        }
-        let rollout = Rollout { done: *done, total: *total, text, is_complete, has_failed: false };
-        self.waiter.session.console.show(&title, &rollout, self.why());
-    }
-
-    /// Returns the error that ends a wait.
-    fn stall(&self, waited: Duration) -> Error {
-        let Rolling { waiter, roll, goal, checks, targets, .. } = self;
-        let (Some(pause), Some(sight)) = (&self.pause, &self.sight) else {
-            return stall::error(waiter.session, waited, self.why(), None, None);
-        };
-        let (approval, now) = (&self.approval.borrow(), self.progress.last_turn);
-        let offer = with_waivers(approval, checks, goal, |waivers| roll.offer(&sight.platform, goal, waivers, now));
-        let acceptances = stall::acceptances(&offer, sight, targets, checks, approval);
-        stall::error(
-            waiter.session,
-            waited,
-            self.why(),
-            stall::way_back(pause, sight, roll, targets, waiter),
-            acceptances,
-        )
     }
 
     /// Kafka would do this by itself within `leader.imbalance.check.interval.seconds`, so a failure is only a note.
