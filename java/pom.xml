@@ -184,14 +184,24 @@
               </includes>
               <excludes>
                 <exclude>dev/cpgen/provision/Shutdown*</exclude>
-                <exclude>dev/cpgen/provision/consumers/**</exclude>
-                <exclude>dev/cpgen/provision/kind/SaltQuery*</exclude>
-                <exclude>dev/cpgen/provision/run/TriedPasswords*</exclude>
                 <exclude>dev/cpgen/provision/journal/**</exclude>
+                <exclude>dev/cpgen/provision/kind/**</exclude>
                 <exclude>dev/cpgen/provision/state/**</exclude>
               </excludes>
               <archive>
-                <manifestEntries><Class-Path>${shared}</Class-Path></manifestEntries>
+                <manifestEntries><Class-Path>${shared} kinds.jar ../kinds/cpgen.jar</Class-Path></manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The part of provisioning that grows with each kind of resource. -->
+            <id>kinds</id>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>kinds</classifier>
+              <includes><include>dev/cpgen/provision/kind/**</include></includes>
+              <archive>
+                <manifestEntries><Class-Path>../provisioning/cpgen.jar</Class-Path></manifestEntries>
               </archive>
             </configuration>
           </execution>
@@ -354,10 +364,6 @@
                 <include>dev/cpgen/common/**</include>
                 <include>dev/cpgen/placement/**</include>
                 <include>dev/cpgen/provision/Shutdown*</include>
-                <!-- Only the watcher needs the next three, but its own jar has no room for them. -->
-                <include>dev/cpgen/provision/consumers/**</include>
-                <include>dev/cpgen/provision/kind/SaltQuery*</include>
-                <include>dev/cpgen/provision/run/TriedPasswords*</include>
                 <include>dev/cpgen/provision/journal/**</include>
                 <include>dev/cpgen/provision/state/**</include>
                 <include>dev/cpgen/reassignment/**</include>

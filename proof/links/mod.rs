@@ -31,7 +31,7 @@ pub fn programs() -> Vec<String> {
 /// Returns the oldest Kafka for which cpgen renders a program: the rule `provisioning-version` refuses older ones.
 fn oldest(program: &str) -> Minor {
     match program {
-        "provisioning" | "shared" | "startup" => (3, 1),
+        "provisioning" | "kinds" | "shared" | "startup" => (3, 1),
         "mirroring" | "monitoring" | "operations" => (3, 3),
         // Only the workers of a mirror get it.
         "connect" => (3, 7),

@@ -314,9 +314,21 @@ fn components_are_the_folders_on_disk() {
         .map(|entry| entry.unwrap().file_name().to_str().unwrap().to_string())
         .collect();
     assert!(
-        ["README.md", "loader", "mbeans", "part", "plugins", "security", "shared", "startup", "stopping", "traffic"]
-            .iter()
-            .all(|name| drawn.remove(*name))
+        [
+            "README.md",
+            "kinds",
+            "loader",
+            "mbeans",
+            "part",
+            "plugins",
+            "security",
+            "shared",
+            "startup",
+            "stopping",
+            "traffic"
+        ]
+        .iter()
+        .all(|name| drawn.remove(*name))
     );
     assert_eq!(listed, drawn, "COMPONENTS and templates/");
     for component in COMPONENTS {

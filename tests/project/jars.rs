@@ -41,7 +41,7 @@ fn no_jar_is_stale() {
 /// `kubectl apply` repeats a ConfigMap in an annotation of at most 256 KiB. Its metadata needs some of them.
 #[test]
 fn each_jar_fits_client_side_apply() {
-    assert_eq!(jars().len(), 12);
+    assert_eq!(jars().len(), 13);
     for jar in jars() {
         let encoded = fs::metadata(project(&jar)).expect("a file").len() * 4 / 3;
         assert!(encoded < 240 << 10, "{jar} has {encoded} bytes in base64: split it, as java/README.md says");

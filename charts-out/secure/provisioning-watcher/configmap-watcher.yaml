@@ -75,4 +75,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: cde5121c630577b1c5960027c11260c9
+  checksum: "5f0ef98e55596d58885c23463416c109"

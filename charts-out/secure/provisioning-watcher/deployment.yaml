@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: cde5121c630577b1c5960027c11260c9
+        cpgen.dev/config-checksum: "5f0ef98e55596d58885c23463416c109"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -148,6 +148,8 @@ spec:
           sources:
           - configMap:
               name: orders-provisioning-program
+          - configMap:
+              name: orders-provisioning-kinds
           - configMap:
               name: orders-provisioning-shared
       - name: logins

@@ -132,6 +132,8 @@ spec:
               - configMap:
                   name: orders-provisioning-program
               - configMap:
+                  name: orders-provisioning-kinds
+              - configMap:
                   name: orders-provisioning-shared
           - name: logins
             projected:

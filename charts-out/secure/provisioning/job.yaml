@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: orders-provisioning-ee0e006619
+  name: orders-provisioning-19c64e0a1d
   namespace: streaming
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "497d9683a722253ecb223e7a282c2c01"
+        cpgen.dev/config-checksum: "3b5e8bf1239dd6e827cb6ea134bab9bc"
     spec:
       serviceAccountName: orders-provisioning
       automountServiceAccountToken: false
@@ -123,6 +123,8 @@ spec:
           sources:
           - configMap:
               name: orders-provisioning-program
+          - configMap:
+              name: orders-provisioning-kinds
           - configMap:
               name: orders-provisioning-shared
       - name: logins

@@ -66,4 +66,4 @@ data:
     [ ! -d /tmp/config ] || exec bash /tmp/config/start.sh "$@"
     echo "the shared scripts are missing, or this pod is of an earlier cpgen: apply all manifests, and delete the pod if it stays" >&2
     exit 1
-  checksum: "7d01c4d03e1c7d815f1962a7ec6c58eb"
+  checksum: "84d61c414cc8367660b9bbb71cae81f0"

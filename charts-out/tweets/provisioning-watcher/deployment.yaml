@@ -34,7 +34,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "7d01c4d03e1c7d815f1962a7ec6c58eb"
+        cpgen.dev/config-checksum: "84d61c414cc8367660b9bbb71cae81f0"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
@@ -117,6 +117,8 @@ spec:
           sources:
           - configMap:
               name: tweets-provisioning-program
+          - configMap:
+              name: tweets-provisioning-kinds
           - configMap:
               name: tweets-provisioning-shared
       - name: state

@@ -101,6 +101,8 @@ spec:
               - configMap:
                   name: tweets-provisioning-program
               - configMap:
+                  name: tweets-provisioning-kinds
+              - configMap:
                   name: tweets-provisioning-shared
           - name: state
             projected:

@@ -2,7 +2,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: tweets-provisioning-474effe238
+  name: tweets-provisioning-6a16a32c40
   namespace: tweets
   labels:
     app.kubernetes.io/name: provisioning
@@ -28,7 +28,7 @@ spec:
         app.kubernetes.io/part-of: confluent-platform
       annotations:
         kubectl.kubernetes.io/default-container: provisioning
-        cpgen.dev/config-checksum: "36a9a17eae835fece5b1f43f396109cb"
+        cpgen.dev/config-checksum: "1596ccf2595bd700b9071ffac7c60912"
     spec:
       serviceAccountName: tweets-provisioning
       automountServiceAccountToken: false
@@ -92,6 +92,8 @@ spec:
           sources:
           - configMap:
               name: tweets-provisioning-program
+          - configMap:
+              name: tweets-provisioning-kinds
           - configMap:
               name: tweets-provisioning-shared
       - name: state

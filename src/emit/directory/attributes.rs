@@ -13,6 +13,7 @@ pub(super) const SCRIPTS_AND_JARS: &[&str] = &[
     "common/configmap-scripts.yaml",
     "configmap-live.yaml",
     "configmap-agent.yaml",
+    "configmap-kinds.yaml",
     "configmap-mbeans.yaml",
     "configmap-mirror.yaml",
     "configmap-program.yaml",

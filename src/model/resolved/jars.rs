@@ -13,12 +13,18 @@ pub(crate) struct Jar {
     pub purpose: &'static str,
 }
 
-pub(crate) const JARS: [Jar; 12] = [
+pub(crate) const JARS: [Jar; 13] = [
     Jar {
         folder: "connect",
         package: "mirror",
         parts: &[],
         purpose: "A plugin of Connect that gives each mirrored topic the retention of its source topic",
+    },
+    Jar {
+        folder: "kinds",
+        package: "provision/kind",
+        parts: &[],
+        purpose: "The classes of provisioning.jar for each kind of resource",
     },
     Jar {
         folder: "mbeans",
@@ -48,7 +54,7 @@ pub(crate) const JARS: [Jar; 12] = [
     Jar {
         folder: "provisioning",
         package: "provision",
-        parts: &["shared"],
+        parts: &["kinds", "shared"],
         purpose: "Creates, changes and deletes topics, users, ACLs, schemas, connectors and statements",
     },
     Jar {
