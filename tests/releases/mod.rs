@@ -6,6 +6,9 @@ mod programs;
 mod reexported;
 mod release;
 
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use release::Session;
@@ -49,4 +52,35 @@ fn platforms_upgrade_without_harm() {
             }
         }
     }
+}
+
+/// From this release on, an upgrade of cpgen restarts no broker or voter: see `docs/reference/stability.md`.
+const FIRST_WITHOUT_RESTART: &str = "5ec1098d";
+
+/// Returns the pod templates of brokers, controllers and ZooKeeper, by the name of their StatefulSet.
+fn node_templates(manifests: &str) -> BTreeMap<String, Value> {
+    let objects = serde_yaml::Deserializer::from_str(manifests).map(|document| Value::deserialize(document).unwrap());
+    let has_nodes = |object: &Value| {
+        let component = object["metadata"]["labels"]["app.kubernetes.io/name"].as_str().unwrap_or_default();
+        object["kind"] == "StatefulSet" && ["kafka", "kraft", "zookeeper"].contains(&component)
+    };
+    objects
+        .filter(has_nodes)
+        .map(|set| (set["metadata"]["name"].to_string(), set["spec"]["template"].clone()))
+        .collect()
+}
+
+#[test]
+fn an_upgrade_restarts_no_broker_or_voter() {
+    let mut compared = 0;
+    for release in releases().iter().skip_while(|release| *release != FIRST_WITHOUT_RESTART) {
+        let session = Session::of(release);
+        for file in session.platforms() {
+            let recorded = node_templates(&session.folder.read(&format!("manifests/{file}")));
+            let rendered = node_templates(&session.run(&format!("cpgen render -f values/{file}")));
+            assert_eq!(rendered, recorded, "{release}, {file}");
+            compared += recorded.len();
+        }
+    }
+    assert!(compared >= 10, "only {compared} StatefulSets were compared");
 }

@@ -112,7 +112,7 @@ fn prepare_programs(chosen: &[(&Case, Minor)]) -> Result<()> {
     if has_any(chosen, &["governed::life"]) {
         build::go::build("kube-router")?;
     }
-    if has_any(chosen, &["upgrading::cpgen_a1f136af_apply", "replacing::last_release"]) {
+    if has_any(chosen, &["upgrading::cpgen_5ec1098d_apply", "replacing::last_release"]) {
         build::released_cpgen(upgrading::LAST_RELEASE)?;
     }
     if has_any(chosen, &["connection::"]) {

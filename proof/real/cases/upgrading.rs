@@ -56,13 +56,19 @@ pub const CASES: &[Case] = &[
         run: |stand| from_release(stand, "a1f136af", Tool::Kubectl),
     },
     Case {
-        name: "upgrading::cpgen_a1f136af_apply",
+        name: "upgrading::cpgen_5ec1098d_kubectl",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
-        run: |stand| from_release(stand, "a1f136af", Tool::Cpgen),
+        run: |stand| from_release(stand, LAST_RELEASE, Tool::Kubectl),
     },
     Case {
-        name: "upgrading::cpgen_a1f136af_apply_mid_plan",
+        name: "upgrading::cpgen_5ec1098d_apply",
+        shape: Shape::Real(Shared::Nothing),
+        when: When::LongNewest,
+        run: |stand| from_release(stand, LAST_RELEASE, Tool::Cpgen),
+    },
+    Case {
+        name: "upgrading::cpgen_5ec1098d_apply_mid_plan",
         shape: Shape::Real(Shared::Nothing),
         when: When::LongNewest,
         run: from_unfinished_plan,
@@ -70,7 +76,7 @@ pub const CASES: &[Case] = &[
 ];
 
 /// The commit of the release whose binary the cases run.
-pub const LAST_RELEASE: &str = "a1f136af";
+pub const LAST_RELEASE: &str = "5ec1098d";
 
 /// What installs and upgrades a platform.
 #[derive(Clone, Copy)]
@@ -82,10 +88,11 @@ enum Tool {
 }
 
 /// Starts `cpgen apply` of the last release.
-pub fn apply_with_last_release(cluster: &Cluster, platform: &Platform) -> Result<Applier> {
+pub fn apply_with_last_release(cluster: &Cluster, platform: &Platform, flags: &[&str]) -> Result<Applier> {
     let binary = build::released_cpgen(LAST_RELEASE)?;
     let mut command = cluster.command(&binary.to_string_lossy())?;
-    command.args(["apply", "--yes", "--timeout", "10m"]).args(platform.arguments()).current_dir(cluster.folder());
+    command.args(["apply", "--yes", "--timeout", "10m"]).args(flags).args(platform.arguments());
+    command.current_dir(cluster.folder());
     Applier::spawn(cluster, &mut command)
 }
 
@@ -100,14 +107,14 @@ fn from_unfinished_plan(stand: &mut Stand) -> Result<String> {
     let cluster = &stand.cluster;
     let shell = |command: &str| cluster.shell(cluster.folder(), &format!("{command} -n {}", old.namespace));
     let uids = |what: &str| shell(&format!("kubectl get {what} -o jsonpath='{{.items[*].metadata.uid}}'"));
-    apply_with_last_release(cluster, &old)?.ends(0, &[])?;
+    apply_with_last_release(cluster, &old, &[])?.ends(0, &[])?;
     let installed = uids("statefulsets,pvc")?;
     let client = Client::outside(cluster, &old, Line::V8)?;
     client.make_topic(TOPIC, 6, 3)?;
     let producer = client.produce(TOPIC, None, Some(20), PATIENT)?;
     let timeline = Timeline::start(cluster, &old.namespace)?;
 
-    let mut killed_run = apply_with_last_release(cluster, &new)?;
+    let mut killed_run = apply_with_last_release(cluster, &new, &[])?;
     killed_run.says(&["02-new-brokers: ", "1 of 3 updated"])?;
     drop(killed_run);
     let history = shell("cpgen history")?;
@@ -196,7 +203,7 @@ fn from_release(stand: &mut Stand, release: &str, tool: Tool) -> Result<String> 
             cluster.apply(&recorded::manifests(release, "kraft"), &[])?;
         }
         Tool::Cpgen => {
-            apply_with_last_release(cluster, &platform)?.ends(0, &[])?;
+            apply_with_last_release(cluster, &platform, &[])?.ends(0, &[])?;
         }
     }
     settle(cluster, &platform)?;
@@ -215,6 +222,7 @@ fn from_release(stand: &mut Stand, release: &str, tool: Tool) -> Result<String> 
         ensure!(before.iter().any(|fact| fact.contains(word)), "{word} is not in {before:#?}");
     }
 
+    let old_nodes = node_uids(cluster, &platform)?;
     let producer = shop.produce("orders", None, Some(100), "")?;
     let comeback = match tool {
         Tool::Kubectl => format!(", and {} came back from a kill", outlive_config_maps(cluster, &platform)?),
@@ -230,9 +238,14 @@ fn from_release(stand: &mut Stand, release: &str, tool: Tool) -> Result<String> 
     settle(cluster, &platform)?;
     let (seconds, late) = (timeline.seconds(), producer.stop()?);
     ensure!(late.failed == 0 && !late.values.is_empty(), "{} records failed: {}", late.failed, late.reason);
+
+    // The pod templates of Kafka's nodes have not changed since that release.
+    let keeps_nodes = release == LAST_RELEASE;
+    let new_nodes = node_uids(cluster, &platform)?;
+    ensure!((new_nodes == old_nodes) == keeps_nodes, "the nodes were {old_nodes:#?}, and are {new_nodes:#?}");
     for component in ["kraft", "kafka"] {
         let most = timeline.most_down(|pod| pod.starts_with(&format!("{}-{component}-", platform.name)));
-        ensure!(most == 1, "{most} pods of {component} were down at once");
+        ensure!(most == usize::from(!keeps_nodes), "{most} pods of {component} were down at once");
     }
     let replaced = timeline.replaced(|pod| pod.starts_with(&format!("{}-kafka-", platform.name)));
     ensure!(replaced.len() == BTreeSet::from_iter(&replaced).len(), "a broker has restarted twice: {replaced:?}");
@@ -258,6 +271,12 @@ fn from_release(stand: &mut Stand, release: &str, tool: Tool) -> Result<String> 
          {} records, topics, ACLs, users, connector and PVCs intact",
         all.len()
     ))
+}
+
+/// Returns the name and the UID of each broker and controller.
+fn node_uids(cluster: &Cluster, platform: &Platform) -> Result<Vec<String>> {
+    let nodes = [platform.pods(cluster, "kafka")?, platform.pods(cluster, "kraft")?].concat();
+    Ok(nodes.iter().map(|pod| format!("{} {}", name(pod), pod["metadata"]["uid"])).collect())
 }
 
 /// Returns the servers that have lost their readiness. The pods of Jobs lose it when they end.

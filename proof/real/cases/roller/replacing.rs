@@ -186,18 +186,24 @@ pub(super) fn zookeeper(stand: &mut Stand) -> Result<String> {
     })
 }
 
-/// The pods have the scripts of the last release, and this version has applied nothing.
+/// The last release is killed while it holds the second node down, and this version finishes its run with the same keys.
 pub(super) fn last_release(stand: &mut Stand) -> Result<String> {
     stand.clear()?;
     let values = with_room(json!({ "kafka": { "roles": ["broker", "controller"] }, "kraft": null }));
     let platform = Platform::of_profile("nodes", NAMESPACE, &["--kube-version", stand.kube_version()]).changed(&values);
     platform.make_namespace(&stand.cluster)?;
     stand.changed_to(platform.clone());
-    apply_with_last_release(&stand.cluster, &platform)?.ends(0, &[])?;
+    apply_with_last_release(&stand.cluster, &platform, &[])?.ends(0, &[])?;
     let ward = Ward { cluster: &stand.cluster, platform };
-    under_writes(&ward.client()?, IMPATIENT, "one disk", || {
-        let accept = ["--accept", &keys(replace_disk(&ward, &[])?)?, "--accept", "static-volume"];
-        replace_disk(&ward, &accept)?.ends(0, &["deleting pvc/disk0-orders-kafka-1", "has all its data back"])?;
+
+    under_writes(&ward.client()?, IMPATIENT, "three disks and two versions", || {
+        let platform = ward.platform.changed(&json!({ "kafka": { "storage": { "disk0": { "class": "fast" } } } }));
+        let edit = Edit { keys: keys(apply_with_last_release(ward.cluster, &platform, &[])?)?, ward: &ward, platform };
+        let accept = ["--accept", &edit.keys, "--accept", "static-volume"];
+        apply_with_last_release(ward.cluster, &edit.platform, &accept)?.says(&["  stopping orders-kafka-1"])?;
+        edit.has_replaced(1)?;
+
+        edit.finish()?;
         await_health(&ward)
     })
 }
