@@ -11,7 +11,7 @@ use kube_verdict::rules::Rule;
 use serde_json::Value;
 
 use crate::properties::jars;
-use crate::support::binary::project;
+use crate::support::binary::{Folder, project};
 
 trials![nodes_stop_where_a_rule_says_so, java_stops_where_a_rule_says_so];
 
@@ -59,7 +59,9 @@ fn reasons(release: &str, files: &[PathBuf]) -> Vec<String> {
     let program = project("proof/boots/Boots.java");
     let mut java = Command::new("unshare");
     java.args(["--map-root-user", "--net", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh", "java"]);
-    java.args(crate::java::OPTIONS.split(' ')).arg("-cp").arg(jars(release).join("*")).arg(program).args(files);
+    let disks = Folder::new();
+    java.args(crate::java::OPTIONS.split(' ')).arg(format!("-Djava.io.tmpdir={}", disks.0.display()));
+    java.arg("-cp").arg(jars(release).join("*")).arg(program).args(files);
     let output = java.output().expect("unshare runs");
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
     let reasons: Vec<String> =

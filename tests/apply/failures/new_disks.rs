@@ -51,7 +51,7 @@ fn classes(world: &World) -> Vec<&str> {
 fn a_node_that_fails_on_its_new_disk_is_repaired_first_by_each_way_back() {
     let faults = [json!({ "class": "crashing" }), json!({ "class": "scarce" }), json!({ "size": "5Gi" })];
     let cases = DISKS.into_iter().flat_map(|(layout, disk)| faults.iter().map(move |fault| (layout, disk, fault)));
-    for (layout, disk, fault) in sweep::sample(cases, 4, 2) {
+    for (layout, disk, fault) in sweep::sample(cases, 7, 2) {
         let (lab, mut failed) = edited(layout, Shape::Usual, disk, fault.clone());
         amend(&lab, "third", "old", &at(disk, json!({ "class": "fast" })));
         failed.truth().needed_bytes = 8 << 30;

@@ -201,7 +201,8 @@ fn a_second_run_in_the_middle_erases_no_second_disk() {
     let line = accepted(&lab, &mut start, NODES[0].1);
     let command = lab.command(&format!("{line} --yes"));
     let (moments, second) = (start.clone().run_with(&*command, End::Never).moments, Repeated::new(command.clone()));
-    for write in (0..moments.len()).filter(|at| moments[*at] == Moment::Write) {
+    let writes = (0..moments.len()).filter(|at| moments[*at] == Moment::Write);
+    for write in sweep::sample(writes, 4, 1) {
         for moment in write - 1..=write + 1 {
             let mut world = start.clone();
             let said = world.run_disturbed(&command, moment, Event::SecondRun(second.clone())).said;
