@@ -196,6 +196,25 @@ fn no_pvc_goes_on_the_strength_of_a_late_look() {
 }
 
 #[test]
+fn the_throttle_starts_without_a_wait_after_the_deletion() {
+    let (lab, mut start) = platform(Layout::Separate, Shape::Usual);
+    let line = accepted(&lab, &mut start, NODES[0].1);
+    let jobs_and_time_after = |writes: usize| {
+        let mut world = start.clone();
+        let time = lab.run(&mut world, &line, End::AfterWrites(writes)).time;
+        (world.jobs_started, time)
+    };
+
+    let deletion = writes_until(&lab, &start, &line, |world| !world.truth().erased.is_empty());
+    let (earlier_jobs, deleted_at) = jobs_and_time_after(deletion);
+    let throttle = (deletion..deletion + 16).map(jobs_and_time_after).find(|(jobs, _)| *jobs > earlier_jobs);
+
+    // A killed run notices that at its next call, which follows the wait at the end of the same turn.
+    let end_of_turn = deleted_at + Duration::from_secs(3);
+    assert_eq!(throttle, Some((earlier_jobs + 1, end_of_turn)));
+}
+
+#[test]
 fn a_second_run_in_the_middle_erases_no_second_disk() {
     let (lab, mut start) = platform(Layout::Separate, Shape::Usual);
     let line = accepted(&lab, &mut start, NODES[0].1);

@@ -63,13 +63,22 @@ impl Rolling<'_, '_, '_> {
         let copying = members.iter().filter(|member| member.arrears(platform).is_some());
         let broker = copying.map(|member| &platform.nodes[member.node]).find(|node| node.is_broker);
         match broker {
-            Some(broker) if !self.disks.is_throttled && parked.is_none() => {
-                gates.start_throttle(&broker.name, swaps)?
+            Some(broker) if parked.is_none() => self.throttle(&broker.name, swaps, gates),
+            None if self.disks.is_throttled => {
+                gates.end_throttle(swaps)?;
+                self.disks.is_throttled = false;
+                Ok(())
             }
-            None if self.disks.is_throttled => gates.end_throttle(swaps)?,
-            _ => return Ok(()),
+            _ => Ok(()),
         }
-        self.disks.is_throttled = broker.is_some();
+    }
+
+    /// Starts the Job of the throttle, unless this run has done that for a copy that still goes on.
+    fn throttle(&mut self, broker: &str, swaps: &DiskSwaps, gates: &mut dyn Gates) -> Result<()> {
+        if !self.disks.is_throttled {
+            gates.start_throttle(broker, swaps)?;
+            self.disks.is_throttled = true;
+        }
         Ok(())
     }
 
@@ -91,7 +100,14 @@ impl Rolling<'_, '_, '_> {
                 self.try_node(swap, swaps, pod, sight, gates)
             }
             (Act::Park(_), Some((swap, pod))) => self.park_and_stop(node, swap, pod, sight, gates, is_stale),
-            (Act::Erase(_), Some((swap, pod))) => self.erase(swap, pod, is_stale),
+            (Act::Erase(_), Some((swap, pod))) => {
+                let is_erased = self.erase(swap, pod, is_stale)?;
+                // The next look can wait minutes for its turn with Kafka's tools, and the copy begins before that.
+                if is_erased && sight.platform.nodes[node].is_broker {
+                    self.throttle(name, swaps, gates)?;
+                }
+                Ok(())
+            }
             _ => self.release(),
         }
     }
@@ -146,18 +162,19 @@ impl Rolling<'_, '_, '_> {
         Ok(())
     }
 
-    fn erase(&mut self, swap: &DiskSwap, pod: &Value, is_stale: &dyn Fn() -> bool) -> Result<()> {
+    /// Deletes the PVCs of a parked pod, and releases it. Returns false if the checks have to be repeated first.
+    fn erase(&mut self, swap: &DiskSwap, pod: &Value, is_stale: &dyn Fn() -> bool) -> Result<bool> {
         let (session, name) = (self.waiter.session, &swap.pod);
         if !parking::erase(session, pod, &swap.claims, is_stale)? {
             self.progress.reason = format!("{name} keeps its disk: the checks are out of date, so they are repeated");
-            return Ok(());
+            return Ok(false);
         }
 
         self.progress.headway.steps += 1;
         self.disks.erased.push(pod.clone());
         self.release()?;
         session.if_interrupted(&format!("{name} goes on copying its data"), "does not replace that disk again");
-        Ok(())
+        Ok(true)
     }
 
     /// Releases the parked pod, if there is one.
