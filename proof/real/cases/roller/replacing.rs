@@ -116,7 +116,7 @@ pub(super) fn dynamic(stand: &mut Stand) -> Result<String> {
     )?;
     let client = ward.client()?;
     client.make_topic("ballast", 3, 3)?;
-    client.fill("ballast", 60_000)?;
+    client.fill("ballast", 200_000)?;
     let throttles =
         || client.tool("kafka-configs", &["--describe", "--entity-type", "topics", "--entity-name", "ballast"]);
     under_writes(&client, IMPATIENT, "four disks", || {
@@ -129,7 +129,8 @@ pub(super) fn dynamic(stand: &mut Stand) -> Result<String> {
         })?;
 
         let accept = ["--accept", &keys(replace_disk(&ward, &[])?)?];
-        let mut run = replace_disk(&ward, &accept)?;
+        // The copy takes longer than this timeout, so the run has to see its progress.
+        let mut run = replace_disk(&ward, &[&accept[..], &["--timeout", "150s"]].concat())?;
         run.says(&["deleting pvc/"])?;
         wait("the throttle", Duration::from_secs(120), || {
             throttles()?.find("throttled.replicas").context("there is none")
