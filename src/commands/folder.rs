@@ -17,7 +17,7 @@ use super::{Failure, files};
 use crate::apply::LoadedPlan;
 use crate::check::Checked;
 use crate::emit::directory::listing;
-use crate::manifest::{Manifests, Object, component_label, is_carried_values, is_runner, rank};
+use crate::manifest::{Manifests, Object, component_label, config_maps, is_carried_values, is_runner, rank};
 use crate::model::defaults;
 use crate::pipeline::{self, carried};
 use crate::plan::folder::{self, PLAN};
@@ -117,7 +117,11 @@ fn has_all_of_its_values(objects: &[Object]) -> bool {
     let provisions = objects
         .iter()
         .any(|object| component_label(&object.value) == "provisioning" && !object.name().ends_with("-index"));
-    expected.objects().iter().all(|object| present.contains(&identity(object)))
+
+    // Another release may have split its jars otherwise, so a jar is missing only if one of these pods mounts it.
+    let mounted: BTreeSet<&str> = objects.iter().flat_map(|object| config_maps(&object.value)).collect();
+    let is_needed = |object: &&Object| object.value["binaryData"].is_null() || mounted.contains(object.name());
+    expected.objects().iter().filter(is_needed).all(|object| present.contains(&identity(object)))
         && (!provisions || present.contains(&("Job", "provisioning")))
 }
 

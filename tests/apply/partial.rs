@@ -141,6 +141,16 @@ fn each_preset_is_whole_without_a_mark() {
 }
 
 #[test]
+fn manifests_without_a_jar_that_their_pods_mount_are_a_part() {
+    let values = project("tests/releases/5ec1098d/values/kraft.yaml");
+    let manifests = Lab::new(&[]).cpgen(&format!("render -f {}", values.display()));
+    let (jar, others): (Vec<&str>, Vec<&str>) =
+        manifests.split("\n---\n").partition(|document| document.contains("\n  kinds.jar: "));
+    assert_eq!(jar.len(), 1);
+    assert!(is_whole(&manifests) && !is_whole(&others.join("\n---\n")));
+}
+
+#[test]
 fn manifests_of_a_release_are_whole_if_they_carry_their_values() {
     for release in releases() {
         let manifests = recorded::manifests(release, "kraft");

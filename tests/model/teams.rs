@@ -48,7 +48,7 @@ fn each_team_has_a_job_for_its_names() {
         .of_kind("ConfigMap")
         .filter(|map| !map["binaryData"].is_null() && map["metadata"]["labels"]["app.kubernetes.io/name"] != "kafka")
         .count();
-    assert_eq!(programs, 2, "all Jobs have the same two jars");
+    assert_eq!(programs, 3, "all Jobs have the same three jars");
     // The workers read the Secrets of all connectors.
     assert!(Instance::of(&objects, "connect", None).volume("connectors").to_string().contains("database"));
 }
