@@ -37,6 +37,17 @@ pub fn all_three(stems: &str) -> String {
     Vec::from_iter((0..3).flat_map(|ordinal| stems.split(' ').map(move |stem| format!("{stem}-{ordinal}")))).join(" ")
 }
 
+/// Returns a site under Argo CD that runs the values `standard`: three controllers of that class, and a runner with `alwaysRoll`.
+pub fn site_with_runner() -> Site {
+    let mut site = Site::empty("argocd");
+    let runner = json!({ "gitops": { "runner": { "alwaysRoll": true } }, "kraft": { "replicas": 3 } });
+    site.amend("standard", "old", &merged(&runner, &at(VOTERS, json!({ "class": "standard" }))));
+    site.syncs("standard", &[]);
+    site.world.truth = Some(Truth::of_pods(&site.world));
+    site.world.settle();
+    site
+}
+
 #[test]
 fn each_node_gets_its_new_disk_once() {
     for (layout, disk, edit, stems) in [
@@ -176,12 +187,7 @@ fn a_plan_folder_leaves_the_deletions_to_cpgen() {
 
 #[test]
 fn keys_that_stay_in_git_replace_no_later_disk() {
-    let mut site = Site::empty("argocd");
-    let runner = json!({ "gitops": { "runner": { "alwaysRoll": true } }, "kraft": { "replicas": 3 } });
-    site.amend("standard", "old", &merged(&runner, &at(VOTERS, json!({ "class": "standard" }))));
-    site.syncs("standard", &[]);
-    site.world.truth = Some(Truth::of_pods(&site.world));
-    site.world.settle();
+    let mut site = site_with_runner();
     for (from, to, class) in [("standard", "fast", "fast"), ("fast", "back", "standard")] {
         site.world.truth().erased.clear();
         site.amend(&format!("{to}-asked"), from, &at(VOTERS, json!({ "class": class })));

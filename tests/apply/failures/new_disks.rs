@@ -1,10 +1,10 @@
 //! New disks that fail. After each stop, one of the ways out has to lead to a healthy platform, and none may lose anything.
 
-use super::classes::{BROKERS, VOTERS, all_three, amend, edited, with_keys};
+use super::classes::{BROKERS, VOTERS, all_three, amend, edited, site_with_runner, with_keys};
 use super::replacing::{assert_erased, writes_until};
 use super::*;
 use crate::apply::lab::wanted;
-use crate::apply::syncing::{Site, acceptance};
+use crate::apply::syncing::acceptance;
 use crate::support::memory::End;
 use crate::support::platform::at;
 
@@ -180,12 +180,7 @@ fn a_run_that_is_killed_after_a_deletion_is_continued_with_the_throttle() {
 
 #[test]
 fn the_runner_gives_up_on_a_crash_and_its_keys_outlast_a_correction() {
-    let mut site = Site::empty("argocd");
-    let runner = json!({ "gitops": { "runner": { "alwaysRoll": true } }, "kraft": { "replicas": 3 } });
-    site.amend("standard", "old", &merged(&runner, &at(VOTERS, json!({ "class": "standard" }))));
-    site.syncs("standard", &[]);
-    site.world.truth = Some(Truth::of_pods(&site.world));
-    site.world.settle();
+    let mut site = site_with_runner();
 
     site.amend("asked", "standard", &at(VOTERS, json!({ "class": "crashing" })));
     let line = site.stops("asked", &["deletes pvc/metadata-orders-kraft-2"]);

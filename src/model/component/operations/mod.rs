@@ -17,9 +17,9 @@ pub(crate) use backup::{BACKUP, BACKUP_OF, Backup};
 pub(crate) use job::runs_on;
 pub(crate) use scale_guard::guard;
 
-/// The entry in the list of components. It has no section in the values.
 pub(crate) use job::RECORD_TOPIC;
 
+/// The entry in the list of components. It has no section in the values.
 pub const COMPONENT: Component = Component {
     name: "operations",
     key: "operations",
